@@ -180,7 +180,7 @@ def test_shrinking_levels_switch_only_for_the_work_of_the_next():
         switch = switching.Switch(
             Mock(model=Mock(temporal_properties=()), evaluator=Mock()), None, None
         )
-        counts = LevelCounts(9, 10**7, 10**7, 4 * 10**6, waiting, 1)
+        counts = LevelCounts(9, 10**7, 10**7, (4 * 10**6, waiting), 1)
         return switch.is_due(counts), switch.is_due(counts)
 
     assert is_due(10**6) == (False, False) and is_due(3 * 10**6) == (True, False)

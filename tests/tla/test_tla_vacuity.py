@@ -87,7 +87,7 @@ def test_a_fork_lists_the_same_parts(check, fork, monkeypatch):
 @pytest.mark.slow
 @pytest.mark.parametrize("fork", ["answers", "dies"])
 @pytest.mark.parametrize("forked_states", [0, 5000], ids=["nested", "alone"])
-def test_a_fork_takes_half_of_the_code_and_of_a_sweep(check, fork, forked_states, monkeypatch):
+def test_a_fork_takes_half_of_the_code(check, fork, forked_states, monkeypatch):
     body = DIAL + "Next == PrintT(x) /\\ x < 9 /\\ (Turn \\/ Jump(7))\nInv == x > 5 => y = 0"
     task = body, CONSTANTS + STEPS + "INVARIANT Inv", "compiled"
     expected = check(*task)
@@ -99,13 +99,12 @@ def test_a_fork_takes_half_of_the_code_and_of_a_sweep(check, fork, forked_states
 
     monkeypatch.setattr("spectrace.core.base.side_task.start_fork", start)
     monkeypatch.setattr("spectrace.core.base.side_task.can_fork", lambda: True)
-    monkeypatch.setattr(linker, "_is_worth_forking", lambda _: True)
-    monkeypatch.setattr(vacuity, "FORKED_EVALUATIONS", 1)
+    monkeypatch.setattr(linker, "_is_worth_forking", lambda _: not forks)
     monkeypatch.setattr(forking, "FORKED_STATES", forked_states)
     monkeypatch.setattr(vacuity, "has_idle_core", lambda: True)
     monkeypatch.setattr(forking, "memory_in_use", lambda: 0)
     result = check(*task, threads=1)
-    assert len(forks) == (3 if (fork, forked_states) == ("dies", 0) else 2)
+    assert len(forks) == (1 if forked_states else 2)
     assert sorted(list_entries(result)) == ["Inv", "Jump"]
     assert (result.not_checked, result.warnings) == (expected.not_checked, expected.warnings)
 
@@ -460,7 +459,7 @@ MODES = ["python", "native", "threads", "disk", "resume", "depth_first"]
 @pytest.mark.parametrize("chunk", chunks(8))
 @pytest.mark.parametrize("mode", MODES)
 def test_random_models_against_brute_force(check, tmp_path, monkeypatch, mode, chunk):
-    monkeypatch.setattr(witnesses, "PIECE", 4)
+    monkeypatch.setattr(witnesses, "PIECE_BYTES", 32)
     for seed in range(6):
         rng = random.Random(f"{mode} {chunk} {seed}")
         model = RandomModel(rng)

@@ -1,4 +1,4 @@
-; made from bdd7f2f21179d78ede72abb8c6e49ede5c61a60da06a09a0610965671c33c16a
+; made from 2a302d352f8ecdd40436b1067bcb0dbf6205db8476028ed2989abcd469fbd4e1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 @memory = common global [32 x i64] zeroinitializer
 define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {

@@ -276,11 +276,8 @@ class OrbitSearch:
     # ── without cycles ──
 
     def _is_acyclic(self) -> bool:
-        graph = self._graph
-        if (np.repeat(self._all_states, np.diff(graph.ends)) == graph.targets).any():
-            return False
-        _, component, _ = Regions(self._truths).split(TRUE)
-        return bool(np.bincount(component[component >= 0]).max(initial=0) <= 1)
+        """A step to a permutation of its own source is an edge, and makes a component."""
+        return not Regions(self._truths).split(TRUE)[2]
 
     def _at_rest(self, formula: Formula) -> Formula:
         """The value of a symmetric formula on a behaviour that only stutters.

@@ -11,7 +11,8 @@ for any number of threads. A unit of *work* is a transition.
 
 from __future__ import annotations
 
-from math import log
+from itertools import pairwise
+from math import exp, log
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.fast_dataclass import replace
@@ -24,9 +25,11 @@ if TYPE_CHECKING:
     from spectrace.core.tla.semantics.values import State
 
 STATE_WORK = 8  # for storing and checking a state
-MIN_DONE = 2_500_000  # about half a second
+MIN_DONE = 300_000  # before that, the levels say little
 MIN_REMAINING = 12_000_000
-MAX_EXPONENT = 3
+FLATTENING = 3  # the growth is taken to end when the search is deeper by one part in so many
+MIN_SLOWING = 0.01  # of the logarithm of the growth, in each level
+GROWING_SHARE = 2  # the least that is left while the levels grow, for each unit that is done
 
 
 class Switched(Exception):
@@ -86,11 +89,17 @@ class Switch:
 def _predict_remaining(counts: LevelCounts) -> float:
     """Estimates the work that is left, as a multiple of the work that is done.
 
-    Levels mostly rise and fall like a bell, so half of the work is left at the widest. Before that,
-    there is the more the steeper they rise, which is measured as the exponent of a power law.
+    Levels mostly rise and fall like a bell. So their growth, the least of the last few, is taken to
+    slow down evenly, and early. Levels that swing promise no more than GROWING_SHARE.
     """
-    certain = counts.waiting / counts.expanded
-    if counts.waiting < counts.previous:
-        return certain
-    exponent = counts.depth * log(counts.waiting / counts.previous)
-    return max(certain, 1 + min(exponent, MAX_EXPONENT))
+    *_, previous, size = counts.sizes
+    if size < previous:
+        return size / counts.expanded
+    growth = min(log(later / earlier) for earlier, later in pairwise(counts.sizes))
+    slowing = max(FLATTENING * growth / counts.depth, MIN_SLOWING)
+    level, left = float(size), 0.0
+    while level >= 1 and left < MIN_REMAINING * counts.expanded:
+        left += level
+        growth -= slowing
+        level *= exp(growth)
+    return max(left / counts.expanded, GROWING_SHARE)

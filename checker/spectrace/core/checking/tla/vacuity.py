@@ -76,7 +76,6 @@ if TYPE_CHECKING:
 
 SAMPLE = 24  # states for the reference evaluator
 SAMPLE_UNITS = 2_000  # of work for one predicate, which is about what compiling it costs
-FORKED_EVALUATIONS = 80_000  # the least for which a fork takes half of the predicates of a sweep
 
 Sweep = Callable[[Collection[Term], bool], set[Term]]
 """`sweep(predicates, is_sample)` returns the predicates that have no witness.
@@ -142,7 +141,6 @@ def _prepare_fork(exploration: TlaExploration) -> bool:
 @phase("vacuity")
 def check_vacuity_natively(exploration: TlaExploration, conclusion: TlaConclusion) -> None:
     """Adds the unused parts to the conclusion of a search by machine code."""
-    from spectrace.core.base.side_task import map_halves
     from spectrace.core.engines.native.tla.heap import NotCompilable
     from spectrace.core.engines.native.tla.witnesses import find_witnesses
 
@@ -165,17 +163,7 @@ def check_vacuity_natively(exploration: TlaExploration, conclusion: TlaConclusio
 
     def sweep(predicates: Collection[Term], is_sample: bool) -> set[Term]:
         rest = [term for term in predicates if not (is_sample and is_in_sample(term))]
-
-        def list_false(terms: Sequence[Term]) -> list[int]:
-            witnesses = find_witnesses(machine, search, conclusion.threads, terms, is_sample)
-            return [rest.index(term) for term in terms if term not in witnesses]
-
-        # By now the audit has often ended, and left its core idle.
-        is_long = (len(rest) // 2) * conclusion.result.distinct_states >= FORKED_EVALUATIONS
-        if is_long and not is_sample and conclusion.threads == 1 and _prepare_fork(exploration):
-            search.partition.pool.close()  # a fork would lack its threads
-            return {rest[i] for half in map_halves(list_false, rest) for i in half}
-        return {rest[i] for i in list_false(rest)}
+        return {*rest} - {*find_witnesses(machine, search, conclusion.threads, rest, is_sample)}
 
     with _keeping_verdict(conclusion, NotCompilable):
         _list_unused(evaluator, sweep, conclusion)

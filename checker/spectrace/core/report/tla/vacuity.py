@@ -458,7 +458,8 @@ def _find_algorithm_line(label: ActionLabel, branch: Location) -> int:
         *branch.source.lines[: span.line - 1],
         branch.source.line(span.line)[: span.column - 1],
     ]
-    before = re.split(rf"\b{branch.definition}(?:\(self\))?\s*==", "\n".join(lines))[-1]
+    name = branch.definition  # a pattern is far faster if it begins with the name, and not with \b
+    before = re.split(rf"{name}(?<!\w{name})(?:\(self\))?\s*==", "\n".join(lines))[-1]
     origins = [origin for text, origin in label.lines for _ in re.findall(_BRANCH, text)]
     index = len(re.findall(_BRANCH, before)) - 1
     return (origins[index] if 0 <= index < len(origins) else None) or label.line

@@ -406,10 +406,15 @@ def is_unchanged(term: Term) -> bool:
 def list_assignments(actions: Sequence[Term], variables: frozenset[Term]) -> Iterator[Term]:
     """Yields the formulas that may give one of the variables a new value."""
     primed = {make(Kind.NEXT, data=variable.data) for variable in variables}
-    for term in walk(actions):
-        may_assign = term.kind in (Kind.EQUAL, Kind.IN, Kind.SUBSETEQ, Kind.CALL)
-        if may_assign and not (primed.isdisjoint(term.operands) or is_unchanged(term)):
+    for term in _list_changes(tuple(actions)):
+        if not primed.isdisjoint(term.operands):
             yield term
+
+
+@lru_cache(maxsize=1)  # the same actions are asked about many variables
+def _list_changes(actions: tuple[Term, ...]) -> list[Term]:
+    kinds = Kind.EQUAL, Kind.IN, Kind.SUBSETEQ, Kind.CALL
+    return [term for term in walk(actions) if term.kind in kinds and not is_unchanged(term)]
 
 
 def list_claims(invariant: Term, unused: Collection[Location]) -> Iterator[Term]:

@@ -233,6 +233,13 @@ def differ2(builder: Any, a: Any, b: Any) -> Any:
     return builder.zext(builder.bitcast(different, ir.IntType(2)), I64)
 
 
+@instruction(int64(int64, int64))
+def differ4(builder: Any, a: Any, b: Any) -> Any:
+    """Bit i is set if word i of the 4 at these two addresses differs."""
+    different = builder.icmp_unsigned("!=", _load_words(builder, a, 4), _load_words(builder, b, 4))
+    return builder.zext(builder.bitcast(different, ir.IntType(4)), I64)
+
+
 def _load_block(builder: Any, base: Any, words: Any) -> list[Any]:
     """Three vectors of four words that cover 4 to BLOCK_WORDS words at `base`; they may overlap."""
     last = builder.sub(words, I64(4))

@@ -60,6 +60,7 @@ def compile_kernels(source: str) -> str:
         if not defined.is_declaration and defined.name not in exported:
             defined.linkage = "internal"
     _optimise(linked)
+    _shorten_names(linked)
     missing = [
         f.name for f in linked.functions if f.is_declaration and not f.name.startswith("llvm.")
     ]
@@ -123,8 +124,28 @@ def _optimise(module: Any) -> None:
     passes.add_dead_arg_elimination_pass()
     passes.add_global_dead_code_eliminate_pass()
     passes.add_strip_dead_prototype_pass()
-    passes.add_strip_symbols_pass()
     passes.run(module, builder)
+
+
+def _shorten_names(module: Any) -> None:
+    """Numbers the values. Internal functions get their Python names, for profilers."""
+    internal = [f for f in module.functions if f.linkage == llvm.Linkage.internal]
+    names = [_demangle(function.name) for function in internal]
+    target = llvm.Target.from_default_triple().create_target_machine()
+    passes = llvm.create_new_module_pass_manager()
+    passes.add_strip_symbols_pass()
+    passes.run(module, llvm.create_pass_builder(target, llvm.create_pipeline_tuning_options()))
+    for number, (function, name) in enumerate(zip(internal, names, strict=True)):
+        function.name = f"{name}_{number}"
+
+
+def _demangle(symbol: str) -> str:
+    """Returns the last part of a name such as `_ZN5table4seekB2v1E`, where each has its length."""
+    name, rest = "function", symbol.removeprefix("_ZN")
+    while length := re.match(r"\d+", rest):
+        end = length.end() + int(length[0])
+        name, rest = rest[length.end() : end], rest[end:]
+    return name
 
 
 def _write_wrapper(name: str, native: str, kinds: Sequence[Any]) -> str:

@@ -6,7 +6,7 @@ import hashlib
 import re
 
 COMMENT = re.compile(r"\n;.*")
-NUMBERED = re.compile(r"@(\d+)")  # an internal function or constant, which needs a name for linking
+NUMBERED = re.compile(r"@(\d+)")  # an internal constant, which needs a name for linking
 CALLEE = re.compile(r"@(\w+)\(")  # not the intrinsics, whose names have dots
 
 

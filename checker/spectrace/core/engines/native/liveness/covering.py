@@ -65,6 +65,10 @@ class Cover:
         self.states = states
         self._permutations = np.unique(frames, return_index=True)[1].tolist()
         self._images = images
+        self._is_same = len(states) == truths.count and len(self._permutations) == 1
+        if self._is_same:
+            self.ends, self.targets, self.initial = graph.ends, graph.targets, graph.initial
+            return
         position = np.full(truths.count, -1, np.int32)
         position[states] = np.arange(len(states))
         is_inside = np.repeat(position >= 0, np.diff(graph.ends)) & (position[graph.targets] >= 0)
@@ -82,10 +86,14 @@ class Cover:
         self.initial = (initial[initial >= 0] + len(states) * offsets).astype(np.int32).ravel()
 
     def state_truth(self, atom: int, states: Array) -> Array:
+        if self._is_same:
+            return self._truths.in_states(self._images(0, Atom(atom)), states)
         runs = self._translate(Atom(atom), states, self.states)
         return np.concatenate([self._truths.in_states(*run) for run in runs])
 
     def step_truth(self, atom: int, sources: Array, edges: Array) -> Array:
+        if self._is_same:
+            return self._truths.on_edges(Atom(atom, is_action=True), edges)
         runs = self._translate(Atom(atom, is_action=True), edges, self._edges)
         return np.concatenate([self._truths.on_edges(*run) for run in runs])
 

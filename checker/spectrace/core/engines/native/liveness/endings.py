@@ -13,10 +13,10 @@ ending. A behaviour may instead stutter at an entry forever, if that satisfies t
 
 Strongly connected components are refined until each satisfies all conditions (E. A. Emerson and
 C.-L. Lei, Modalities for model checking: branching time logic strikes back, 1987). The graph is
-first restricted to `stay`. A component without an entry, or without one of the visits, is dropped.
-If a pair is never taken in a component, the states that enable it are removed, and the rest is
-split again. In each component that remains, a cycle through all its edges satisfies the ending.
-`search_from` prepares the search for a short one.
+first restricted to `stay`, and to the states that can reach a cycle at all. A component without an
+entry, or without one of the visits, is dropped. If a pair is never taken in a component, the states
+that enable it are removed, and the rest is split again. In each component that remains, a cycle
+through all its edges satisfies the ending. `search_from` prepares the search for a short one.
 
 Evaluating propositions is the costly part, so `Truths` does that on demand, for arrays of states or
 edges.
@@ -24,6 +24,7 @@ edges.
 
 from __future__ import annotations
 
+from functools import cached_property
 from itertools import compress
 
 import numpy as np
@@ -38,20 +39,38 @@ from spectrace.core.spec.semantics.liveness import FairnessCondition
 
 CYCLE_KERNELS = get_kernels("liveness/cycles")
 EDGE_KERNELS = get_kernels("liveness/inner_edges")
+PASSES = get_kernels("liveness/passes")
 
 NO_COMPONENT = -1
 # A witness in a large component is usually found in a sample, which saves evaluating the rest.
 SAMPLE_STRIDES = (2048, 32, 1)
 PIECE_EDGES = 1 << 17  # that are listed at once
 KEPT_REGIONS = 2
+MIN_DROPPED_SHARE = 1 / 16  # of the states that are left, for a further pass
 BLOCK_STATES = 128  # states whose conditions are evaluated together while a cycle is built
+
+
+def _drop_finite(ends: Array, targets: Array, is_left: Array) -> None:
+    """Drops states from which no path goes on forever, for as long as a pass finds many."""
+    left = np.count_nonzero(is_left)
+    for step in (-1, 1):  # edges lead to earlier states if many are initial
+        while left:
+            dropped = PASSES.drop_finite(ends, targets, is_left, step)
+            left -= dropped
+            if dropped < MIN_DROPPED_SHARE * left:
+                break
 
 
 def _split(ends: Array, targets: Array, states: Array) -> tuple[Array, int]:
     """The component of each state in the subgraph of `states`, and the number of components."""
     size = len(ends) - 1
-    zone = np.zeros(size, np.int32)
-    zone[states] = 1
+    is_left = np.zeros(size, bool)
+    is_left[states] = True
+    _drop_finite(ends, targets, is_left)
+    states = states[is_left[states]]
+    if not len(states):
+        return _list_no_components(size), 0
+    zone = is_left.astype(np.int32)
     low, pending, members, path, indices = (np.empty(size, np.int32) for _ in range(5))
     bounds = np.empty(size + 2, np.int64)
     count = CYCLE_KERNELS.components(
@@ -67,6 +86,11 @@ def _split(ends: Array, targets: Array, states: Array) -> tuple[Array, int]:
     return component, count
 
 
+def _list_no_components(size: int) -> Array:
+    """An array that takes no memory, and cannot be changed."""
+    return np.broadcast_to(np.int32(NO_COMPONENT), size)
+
+
 class Regions:
     """The components of the part of a graph in which a proposition about states is true.
 
@@ -79,12 +103,19 @@ class Regions:
         self.truths = truths
         self._kept: dict[Formula, tuple[Array, Array, int]] = {}
 
+    @cached_property
+    def cyclic(self) -> Array:
+        """The states that may be on a cycle. Many graphs have none."""
+        graph = self.truths.graph
+        is_left = np.ones(self.truths.count, bool)
+        _drop_finite(graph.ends, graph.targets, is_left)
+        return np.flatnonzero(is_left).astype(np.int32)
+
     def split(self, stay: Formula) -> tuple[Array, Array, int]:
-        """The states in which `stay` is true, the component of each state, and their number."""
+        """The `cyclic` states with `stay`, the component of each state, and their number."""
         if (found := self._kept.get(stay)) is None:
             graph = self.truths.graph
-            states = np.arange(self.truths.count, dtype=np.int32)
-            states = states[self.truths.in_states(stay, states)]
+            states = self.cyclic[self.truths.in_states(stay, self.cyclic)]
             found = states, *_split(graph.ends, graph.targets, states)
         others = [item for item in self._kept.items() if item[0] != stay]
         self._kept = dict([*others, (stay, found)][-KEPT_REGIONS:])
@@ -103,7 +134,7 @@ class EndingCycles:
         self.truths = truths = regions.truths
         self.ending = ending
         self.targets = truths.graph.targets
-        self.component = np.full(truths.count, NO_COMPONENT, np.int32)
+        self.component = _list_no_components(truths.count)
         """For each state of such a cycle, a number that identifies its component."""
         # Each condition, where it is enabled, and where it is taken. A visit is treated as a weak
         # condition that is enabled until it is made.
@@ -115,14 +146,13 @@ class EndingCycles:
         self._enabled: dict[int, Conditions] = {}
         self._steps: dict[int, list[tuple[int | None, Conditions]]] = {}
 
-        entries = np.flatnonzero(is_entry)
+        entries = np.flatnonzero(is_entry).astype(np.int32)
         entries = entries[truths.in_states(ending.stay, entries)]
         self.is_start = np.zeros(truths.count, bool)
         """The entries at which such a cycle, or stuttering, can begin."""
         if len(entries):
-            if not only_stutters:
+            if not only_stutters and len(regions.cyclic):
                 self._find_components(regions, entries)
-            self.is_start[entries] = self.component[entries] != NO_COMPONENT
             # Stuttering forever satisfies the ending where no condition is enabled.
             for _, enabled, _ in self._conditions:
                 entries = entries[~truths.in_states(enabled, entries)]
@@ -135,12 +165,12 @@ class EndingCycles:
     # ── components ──
 
     def _find_components(self, regions: Regions, entries: Array) -> None:
-        """Fills `component`. Each pass splits the remaining `states`, and accepts or drops some."""
+        """Fills `component` and `is_start`. Each pass splits `states`, and decides some."""
         truths = self.truths
         states, component, count = regions.split(self.ending.stay)
         must_filter_edges = has_action(self.ending.stay)
         numbered = 0
-        while len(states):
+        while count:
             is_candidate = np.zeros(count + 1, bool)  # the last entry is for NO_COMPONENT
             is_candidate[component[entries]] = True
             is_candidate[NO_COMPONENT] = False
@@ -170,11 +200,13 @@ class EndingCycles:
             must_refine = np.zeros(count + 1, bool)
             must_refine[component[is_unfair]] = True
             fair = states[~must_refine[component[states]]]
-            self.component[fair] = numbered + component[fair]
+            if len(fair):
+                self.component = np.require(self.component, requirements="W")
+                self.component[fair] = numbered + component[fair]
+                self.is_start[entries] = self.component[entries] != NO_COMPONENT
             numbered += count
             states = states[must_refine[component[states]] & ~is_unfair[states]]
-            if len(states):
-                component, count = _split(truths.graph.ends, self.targets, states)
+            component, count = _split(truths.graph.ends, self.targets, states)
 
     def _list_inner_edges(self, component: Array, states: Array) -> Array:
         """The edges from these states that stay in their components."""

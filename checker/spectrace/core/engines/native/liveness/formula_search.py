@@ -115,7 +115,7 @@ class FormulaSearch:
         truths = self.truths
         atoms = tableau.stem_atoms
         if not any(atom.is_action for atom in atoms):
-            states = np.arange(truths.count)
+            states = np.arange(truths.count, dtype=np.int32)
             return collect_letters(atoms, len(states), lambda atom: truths.in_states(atom, states))
         inside = np.flatnonzero(self.graph.targets >= 0)
 

@@ -116,7 +116,7 @@ class Truths:
     def _evaluate(self, atom: Atom, places: Array) -> Array:
         if atom.is_action:
             return delegate(self.graph.step_truth, atom.number, self.find_sources(places), places)
-        return delegate(self.graph.state_truth, atom.number, places.astype(np.int32))
+        return delegate(self.graph.state_truth, atom.number, places.astype(np.int32, copy=False))
 
     def _look_up(self, atom: Atom, places: Array) -> Array:
         if not len(places):

@@ -9,11 +9,15 @@ that it reaches says what the cycle must satisfy.
 (../kernels/liveness/product.py). nested.py and formula_search.py ask it where a cycle may begin,
 and for shortest stems to there. A graph node is a state, for a spec together with values for the
 property's outer `forall`. With `count` of them, a pair has the number tableau_node * count + node.
+
+Only a violation needs stems. For a small tableau, a pass with a mask of its nodes for each state
+tells where a cycle may begin (../kernels/liveness/passes.py), and the pairs are searched on demand.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 import numpy as np
@@ -26,10 +30,14 @@ from spectrace.core.engines.native.kernels.liveness.graph_fields import Graph
 from spectrace.core.engines.native.liveness.graph import Array
 from spectrace.core.engines.native.liveness.helpers import delegate
 
+PASSES = get_kernels("liveness/passes")
 PRODUCT_KERNELS = get_kernels("liveness/product")
 
 MAX_PAIRS = 2**31 - 1  # pairs are numbered with 32 bits
 PAIR_BYTES = 8
+MASK_NODES = 8  # of a tableau whose sets of nodes fit into a byte
+MASK_LETTERS = 1 << 10
+MASK_BYTES = 6  # for each node of the graph
 
 
 class Letters(NamedTuple):
@@ -48,10 +56,12 @@ def collect_letters(atoms: Sequence[Atom], count: int, truth: Callable[[Atom], A
     for atom in atoms:
         # Each letter splits into one without the atom and one with it. Only those that occur are
         # kept and numbered again, so the alphabet does not grow to all subsets.
-        numbers = 2 * numbers + truth(atom)
+        numbers += numbers
+        numbers += truth(atom)
         occurs = np.zeros(2 * len(alphabet), bool)
         occurs[numbers] = True
-        numbers = (np.cumsum(occurs, dtype=np.int32) - 1)[numbers]
+        if not occurs.all():
+            numbers = (np.cumsum(occurs, dtype=np.int32) - 1).take(numbers)
         extended = [letter for old in alphabet for letter in (old, old | {atom})]
         alphabet = [extended[number] for number in np.flatnonzero(occurs)]
     return Letters(numbers, alphabet)
@@ -77,45 +87,83 @@ class Product:
     ) -> None:
         self.count = (len(edges.ends) - 1) * edges.moves.shape[1]
         starts = delegate(lambda: list(map(tableau.start, first_letters.alphabet)))
-        rows, successors = delegate(_tabulate, tableau, letters.alphabet)
-        size = len(tableau.nodes) * self.count
-        if size > MAX_PAIRS:
+        self._starts = [
+            (node, initial[first_letters.numbers == number])
+            for number, nodes in enumerate(starts)
+            for node in nodes
+        ]
+        self._steps = delegate(_tabulate, tableau, letters.alphabet)
+        self._edges = edges
+        self._letters = letters.numbers, any(atom.is_action for atom in tableau.stem_atoms)
+        self._size = len(tableau.nodes) * self.count
+        self._reserve_memory = reserve_memory
+        self._searched: tuple[Array, Array] | None = None
+        is_small = len(tableau.nodes) <= MASK_NODES and len(letters.alphabet) <= MASK_LETTERS
+        self._masks = self._spread_masks() if is_small and edges.moves.shape[1] == 1 else None
+
+    def _spread_masks(self) -> Array:
+        """For each node of the graph, a bit for each tableau node with which it is reached."""
+        self._reserve_memory(MASK_BYTES * self.count)
+        rows, successors = self._steps
+        following = np.zeros((rows.shape[1] - 1, 1 << len(rows)), np.uint8)
+        for node, bounds in enumerate(rows.tolist()):
+            own = [np.bitwise_or.reduce(1 << successors[a:b]) for a, b in pairwise(bounds)]
+            lower = following[:, : 1 << node]
+            following[:, 1 << node : 2 << node] = lower | np.array(own, np.uint8)[:, None]
+        masks, is_waiting = np.zeros((2, self.count), np.uint8)
+        for node, states in self._starts:
+            masks[states] |= 1 << node
+        graph = self._edges.ends, self._edges.targets, *self._letters
+        PASSES.spread_nodes(*graph, following, masks, is_waiting, np.empty(self.count, np.int32))
+        result: Array = masks
+        return result
+
+    def _search(self) -> tuple[Array, Array]:
+        """Returns the reached pairs in breadth-first order, and an entry for each of all pairs.
+
+        That is its predecessor + 1, -1 if it is initial, or 0 if it is not reached.
+        """
+        if self._searched:
+            return self._searched
+        if self._size > MAX_PAIRS:
             raise MemoryLimitExceeded
-        reserve_memory(PAIR_BYTES * size)
-        # For each pair: its predecessor + 1, -1 if it is initial, or 0 if it is not reached.
-        self._before = np.zeros(size, np.int32)
-        for number, nodes in enumerate(starts):
-            for node in nodes:
-                self._before[node * self.count + initial[first_letters.numbers == number]] = -1
-        first_pairs = np.flatnonzero(self._before)
-        queue = np.empty(size, np.int32)
+        self._reserve_memory(PAIR_BYTES * self._size)
+        before = np.zeros(self._size, np.int32)
+        for node, states in self._starts:
+            before[node * self.count + states] = -1
+        first_pairs = np.flatnonzero(before)
+        queue = np.empty(self._size, np.int32)
         queue[: len(first_pairs)] = first_pairs
-        by_edge = any(atom.is_action for atom in tableau.stem_atoms)
         reached = PRODUCT_KERNELS.explore_product(
-            edges, letters.numbers, by_edge, rows, successors, self._before, queue, len(first_pairs)
+            self._edges, *self._letters, *self._steps, before, queue, len(first_pairs)
         )
-        self._pairs = queue[:reached]
+        self._searched = queue[:reached], before
+        return self._searched
 
     def reached(self, tableau_nodes: Sequence[int]) -> Array:
         """For each node of the graph, whether it is reached with one of these tableau nodes."""
+        if self._masks is not None:
+            return (self._masks & sum(1 << node for node in set(tableau_nodes))).astype(bool)
+        _, before = self._search()
         is_reached = np.zeros(self.count, bool)
         for node in tableau_nodes:
-            is_reached |= self._before[node * self.count : (node + 1) * self.count] != 0
+            is_reached |= before[node * self.count : (node + 1) * self.count] != 0
         return is_reached
 
     def stems(self, tableau_nodes: Sequence[int], is_goal: Array) -> Iterator[list[int]]:
         """A shortest path to each goal that ends in one of these tableau nodes, nearest first."""
-        is_end = is_goal[self._pairs % self.count]
-        is_end &= np.isin(self._pairs // self.count, tableau_nodes)
+        pairs, before = self._search()
+        is_end = is_goal[pairs % self.count]
+        is_end &= np.isin(pairs // self.count, tableau_nodes)
         seen = set()
-        for end in self._pairs[is_end]:
+        for end in pairs[is_end]:
             pair = int(end)
             if pair % self.count in seen:
                 continue
             seen.add(pair % self.count)
             path = [pair % self.count]
-            while self._before[pair] > 0:
-                pair = int(self._before[pair]) - 1
+            while before[pair] > 0:
+                pair = int(before[pair]) - 1
                 path.append(pair % self.count)
             yield path[::-1]
 

@@ -15,6 +15,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator
+from functools import partial
 
 import numpy as np
 from numpy.typing import NDArray
@@ -34,6 +35,7 @@ MAX_RESERVED = 1 << 42
 BLOCK_BITS = 11  # log2 of the rows in a block; fewer if they would exceed BLOCK_BYTES
 BLOCK_BYTES = 1 << 19
 REGION_BYTES = 1 << 28  # of address space for blocks
+RESTORED_ROWS = 1 << 16
 READ_BYTES = 1 << 19  # that are decompressed at once
 
 
@@ -55,6 +57,7 @@ class Arena(Region):
         self.directory = np.zeros(b.ADDRESSES, np.int64)
         self.directory[b.BLOCK_BITS] = self._block_bits
         self._blocks: list[Region] = []
+        self._scratch: list[b.Scratch] = []  # for each thread
 
     def compress(self, end: int, pool: Pool) -> None:
         """Compresses the whole blocks before a row."""
@@ -65,22 +68,37 @@ class Arena(Region):
         # The most that a block needs apart from its rows: every word may be new to its dictionary.
         head_words = b.COLUMNS + self.words + (self.words << bits)
         self._reserve_blocks(numbers.stop, len(numbers) * 16 * head_words)
-        calls = []
-        for share in pool.split(numbers):
-            head = np.empty(head_words, np.uint64)
-            codes = np.empty((self.words, 1 << bits), np.uint16)
-            slots = np.empty(4 << bits, np.uint16)
-            blocks = address_of(self.directory), self.address, share.start, share.stop
-            calls.append((*blocks, head, codes, slots))
+        shares = pool.split(numbers)
+        self._scratch += [self._make_scratch() for _ in shares[len(self._scratch) :]]
+        pack = partial(PACKING_KERNELS.pack, address_of(self.directory), self.address)
         top = self.directory[b.TOP]
-        pack = PACKING_KERNELS.address("pack")
         began = time.process_time()
-        pool.call(pack, calls)
+        pool.map(lambda share, own: pack(share.start, share.stop, own), shares, self._scratch)
         self.seconds += time.process_time() - began
         block_bytes = 8 * self.words << bits
         self.compressed = numbers.stop << bits
         self.saved_bytes += len(numbers) * block_bytes - int(self.directory[b.TOP] - top)
         self._release_compressed()
+
+    def _make_scratch(self) -> b.Scratch:
+        rows = 1 << self._block_bits
+        size = self.words * rows
+        return b.Scratch(
+            np.empty(size, np.int32),
+            np.empty(size, np.uint16),
+            np.zeros(size + size // 2, np.int32),
+            np.empty((size, 4), np.int64),
+            np.empty((self.words, 3), np.int64),
+            np.zeros((1 + self.words // (64 // self._block_bits), rows), np.int64),
+        )
+
+    def decompress(self, pool: Pool) -> None:
+        """Writes all rows to their addresses again, and frees the blocks."""
+        states = range(self.compressed)
+        pieces = [states[first : first + RESTORED_ROWS] for first in states[::RESTORED_ROWS]]
+        pool.map(self.restore, pieces)
+        self.compressed = self.saved_bytes = 0
+        self.window, self._blocks = range(0), []
 
     def move_window(self, states: range, pool: Pool) -> None:
         """Restores these states in place of the earlier window."""
@@ -97,7 +115,13 @@ class Arena(Region):
     def restore(self, states: range) -> None:
         """Writes compressed rows to their addresses again."""
         rows = self._view_rows()[states.start : states.stop]
-        PACKING_KERNELS.unpack(address_of(self.directory), states.start, 1, rows)
+        self.gather(np.arange(states.start, states.stop), rows)
+
+    def gather(self, states: NDArray[np.integer], out: NDArray[np.uint64]) -> NDArray[np.uint64]:
+        """Copies the rows of any states to the start of `out`, and returns that part."""
+        store = address_of(self.directory), self.address, self.compressed
+        PACKING_KERNELS.unpack(*store, np.ascontiguousarray(states, np.int64), out)
+        return out[: len(states)]
 
     def _view_rows(self) -> NDArray[np.uint64]:
         rows = self.view(np.uint64, self.size // (8 * self.words) * self.words)
@@ -115,14 +139,10 @@ class Arena(Region):
 
     def read(self, states: range) -> NDArray[np.uint64]:
         """Returns the rows of these states, as a view unless some are compressed."""
-        old = len(range(states.start, min(states.stop, self.compressed), states.step))
-        recent = self._view_rows()[states[old:].start : states.stop : states.step]
-        if not old:
-            return recent
+        if states.start >= self.compressed:
+            return self._view_rows()[states.start : states.stop : states.step]
         out = np.empty((len(states), self.words), np.uint64)
-        PACKING_KERNELS.unpack(address_of(self.directory), states.start, states.step, out[:old])
-        out[old:] = recent
-        return out
+        return self.gather(np.arange(states.start, states.stop, states.step), out)
 
     def read_pieces(self, states: range, size: int = 0) -> Iterator[NDArray[np.uint64]]:
         """Yields the rows of some states, compressed ones in pieces of about `size` bytes."""

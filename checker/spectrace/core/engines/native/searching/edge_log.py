@@ -26,9 +26,9 @@ SHARED_STATES = 1 << 11  # fewer are not worth waking a thread
 
 
 class EdgeLog:
-    """The edges that the kernels find in a partition whose rows are not compressed or merged."""
+    """The edges that the kernels find in a partition whose rows are not merged."""
 
-    def __init__(self, partition: Partition, threads: int) -> None:
+    def __init__(self, partition: Partition, threads: int, permuted_words: int = 0) -> None:
         self.states = 0
         self._edges = 0
         self._partition = partition
@@ -38,7 +38,7 @@ class EdgeLog:
         self._log = Region(12 * self._room, 12 * self._room)
         self._log_bytes = 0  # that have been written
         self._words = words = allocate_private(e.WORDS)
-        words[e.ROOM] = self._room
+        words[e.ROOM], words[e.PERMUTED_WORDS] = self._room, permuted_words
         words[[e.ENTRIES, e.STARTS, e.DEGREES]] = [*map(address_of, self._arrays)]
         partition.put(EDGE_LOG=address_of(words))
 

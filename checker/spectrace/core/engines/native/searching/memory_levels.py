@@ -99,7 +99,7 @@ class MemoryLevels(Search):
             if n <= cap or self._exceeds_state_limit(rows[:cap]):
                 return self._canonical(rows[: min(n, cap)]), event
             # with many states, the function may return before it has counted all
-            cap = max(n, 8 * cap)
+            cap = max(min(n, 2 * (self.limits.max_states or n)), 8 * cap)
             if 16 * words * n > self.memory:  # for the buffer and the arena
                 return None, event
             cap = min(cap, max(n, self.memory // (16 * words)))

@@ -24,6 +24,7 @@ from itertools import pairwise
 import numpy as np
 from numpy.typing import NDArray
 
+from spectrace.core.base.deadline import MemoryLimitExceeded
 from spectrace.core.engines.native.kernels import fields as k
 from spectrace.core.engines.native.kernels.kernel_code import get_kernels
 from spectrace.core.engines.native.searching.arena import Arena
@@ -138,6 +139,14 @@ class Partition(Worker):
         finally:
             self.put(COMPRESSED=self.arena.compressed, BLOCKS=address_of(self.arena.directory))
         self._resize()
+
+    def decompress(self) -> None:
+        """Restores all compressed rows. Raises MemoryLimitExceeded."""
+        if self.compressed:
+            if self.used_bytes + self.arena.saved_bytes > self.memory:
+                raise MemoryLimitExceeded
+            self.arena.decompress(self.pool)
+            self.put(COMPRESSED=0)
 
     def restore_sources(self, needed: int) -> int:
         """Restores at least so many of the next states to expand, if they are compressed.

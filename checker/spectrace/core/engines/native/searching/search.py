@@ -71,6 +71,9 @@ COMPRESS_FROM_BYTES = 1 << 30  # compression starts once the rows take so many b
 COMPRESS_FROM_SHARE = 32  # or one part in this many of the memory
 COMPRESSED_BYTES = 1 << 22  # the least bytes compressed at once, so that threads can share the work
 COMPRESSION_SHARE = 0.2  # the largest share of CPU time for compression, while memory is ample
+# Before that, a search that `compresses_early` leaves so many bytes of the newest rows as they are,
+PLAIN_BYTES = 24 << 20
+PLAIN_SHARE = 1 / 2  # and as much of the queue as fits into this share of its memory
 NEWEST_SHARE = 1 / 8  # this end of the queue is not compressed, as many duplicates are found there
 READ_COST = 0.3  # the cost of reading a compressed row, relative to that of compressing it
 PENDING_FACTOR = 6  # a guess of the states still to come, for each that waits to be expanded
@@ -152,7 +155,9 @@ class MemorySearch(MemoryLevels):
     """
 
     may_compress = False
-    """Allows compressing old rows. Set it before `run`, if no kernel reads the arena afterwards."""
+    """Allows compressing old rows. Set it before `run`; `plain_partition` restores them."""
+    compresses_early = False
+    """Are rows so wasteful that compressing them costs about as much as new pages for them?"""
     states_to_finish = 0
     """The search may pass its limit on states, as long as it is likely to end within this many."""
 
@@ -357,13 +362,17 @@ class MemorySearch(MemoryLevels):
         part = self.partition
         width = 8 * part.words
         end = part.count - int(NEWEST_SHARE * (part.count - expanded))
+        share = max(self.memory // COMPRESS_FROM_SHARE, 2 * COMPRESSED_BYTES)
+        is_large = end * width >= min(COMPRESS_FROM_BYTES, share)
+        if not is_large:
+            waiting = min((part.count - expanded) * width, int(PLAIN_SHARE * self.used_bytes))
+            end = min(end, part.count - max(PLAIN_BYTES, waiting) // width)
         checkpoint = self._checkpoint
         if checkpoint and checkpoint.copied < checkpoint.written:  # its thread is reading rows
             end = min(end, checkpoint.copied)
-        share = max(self.memory // COMPRESS_FROM_SHARE, 2 * COMPRESSED_BYTES)
         if (
             not (self.may_compress and part.arena.is_compressible)
-            or end * width < min(COMPRESS_FROM_BYTES, share)
+            or not (self.compresses_early or is_large)
             or (end - part.compressed) * width < COMPRESSED_BYTES
         ):
             return

@@ -186,8 +186,8 @@ class StateStore:
 
     @property
     def plain_partition(self) -> Partition:
-        """The partition, for kernels that read rows directly and so need them uncompressed."""
-        assert not self.partition.compressed
+        """The partition, for kernels that read rows directly. Raises MemoryLimitExceeded."""
+        self.partition.decompress()
         return self.partition
 
     @property

@@ -36,10 +36,12 @@ flat_parts.py to override, which write specialised code.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from dataclasses import dataclass
 from functools import partial
+from itertools import filterfalse
 
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.tla.analysis import (
@@ -57,6 +59,10 @@ from spectrace.core.tla.semantics.terms import NAMES, Kind, Term, make, walk
 
 # Costs are the estimates of `Analysis.cost`.
 MEMO_COST = 12  # from this cost on, looking a term up is likely to be faster than evaluating it
+# From so many on, a kernel copies variables together, which makes the code far shorter. It needs
+# the ids of one vector instruction.
+MANY_VARIABLES = 8
+MASK_PLACES = 56  # for one call of that kernel
 KEY_COUNTS = (0, 1, 3, 7)  # the kernels `recall0` to `recall7`; spare keys are passed as 0
 # For each step of a path, the kernel that reads it as a key of a memo, without ever failing. A
 # SELECTION is a term (set, field, value) that stands for `{e \in set : e[field] = value}`.
@@ -423,6 +429,21 @@ class Emitter(Writer):
         else:
             self.assign(name, self.value(term))
 
+    def keep_variables(self, names: list[Term], emits_next: bool = False) -> None:
+        """Assigns primed variables their present values, in a state with MANY_VARIABLES.
+
+        emits_next: the caller goes on by calling the kernel `emit`.
+        """
+        masks: dict[int, int] = defaultdict(int)
+        for name in names:
+            for column in self.units.partitions.list_columns(name):
+                word, bit = divmod(self.units.layout.place_of(column), MASK_PLACES)
+                masks[word] |= 1 << bit
+                self.known.pop(column, None)
+            self.known.pop(name, None)
+        for word, mask in masks.items():
+            self.call("keep_ids", word * MASK_PLACES, mask)
+
     def assign(self, name: Term, value: Operand) -> None:
         """Emits a store to a split variable, a plain one or a bound name, and updates `known`.
 
@@ -444,18 +465,42 @@ class Emitter(Writer):
 
         Within it, the known terms that read them are forgotten. After it, `known` is as before.
         """
-        changed = dict.fromkeys(names)
-        columns = [
-            column for name in changed for column in self.units.partitions.list_columns(name)
-        ]
-        saved = self._save(columns)
-        changed |= dict.fromkeys(columns)
+        names = list(names)
+        saved = self._save(self._list_columns(names))
+        with self._forgetting(names):
+            yield
+            for name, value in saved.items():
+                self.assign(name, value)
+
+    @contextmanager
+    def preserve_next(self, names: Sequence[Term]) -> Iterator[None]:
+        """Like `preserve`, for the primed variables of an ENABLED. Many are copied as a whole."""
+        stored = list(filter(is_in_state, names))
+        if len(stored) < MANY_VARIABLES:
+            with self.preserve(names):
+                yield
+            return
+        buffer = self._save_next()
+        with self.preserve(filterfalse(is_in_state, names)), self._forgetting(stored):
+            yield
+        self.call("restore_next", buffer)
+
+    def _save_next(self) -> Operand:
+        """Emits a copy of the next state, and returns its address."""
+        buffer = self.allocate(self.units.layout.state_words)
+        self.call("save_next", buffer)
+        return buffer
+
+    @contextmanager
+    def _forgetting(self, names: list[Term]) -> Iterator[None]:
+        changed = {*names, *self._list_columns(names)}
         outer = self.known
         self.known = {term: outer[term] for term in outer if term.free.isdisjoint(changed)}
         yield
-        for name, value in saved.items():
-            self.assign(name, value)
         self.known = outer
+
+    def _list_columns(self, names: list[Term]) -> list[Term]:
+        return [column for name in names for column in self.units.partitions.list_columns(name)]
 
     def _save(self, names: list[Term]) -> dict[Term, Operand]:
         return {name: self._read(name) for name in names}

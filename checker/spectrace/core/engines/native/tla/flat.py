@@ -34,6 +34,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
+from itertools import filterfalse
 
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.tla import shortcuts
@@ -84,7 +85,7 @@ class FlatEmitter(Emitter, ShapeWriter):
 
     _revocable = (
         *ShapeWriter._revocable,
-        *("unit", "written", "inlined", "called", "_stop_label", "_saved"),
+        *("unit", "written", "inlined", "called", "_stop_label", "_saved", "_unassigned"),
     )
 
     def __init__(
@@ -110,6 +111,8 @@ class FlatEmitter(Emitter, ShapeWriter):
         self._too_long: set[Unit] = set()  # the units whose inlining was taken back
         self._open: tuple[Unit, ...] = (unit,)  # those being written; recursion is not inlined
         self._overwritten: dict[Term, None] = {}  # the names that the block `miss` has to restore
+        self._unassigned: list[Term] = []  # unchanged variables that the next `_emit` has to copy
+        self._first_next: Operand = 0  # the copy of the next state that it restores, if any
         self._stop_label = ""  # where an ENABLED goes on once it has found a step
         self._saved: dict[Term, Operand] = {}  # what a jump to that label has to restore
         # The unprimed variables.
@@ -144,6 +147,8 @@ class FlatEmitter(Emitter, ShapeWriter):
         """Writes the block `miss`, which undoes the bindings and hands over to the general code."""
         if self.unit.emits_steps:
             return self.call("retry_steps", self.unit.number)
+        if self._first_next:
+            self.call("restore_next", self._first_next)
         for name in self._overwritten:
             self.assign(name, self._read_at_start(name))
         return self.call("retry", self.unit.number, self.read_first_top())
@@ -160,6 +165,20 @@ class FlatEmitter(Emitter, ShapeWriter):
         # If a name is bound again inside its own binding, the outer saved value wins.
         self._saved = saved | self._saved
         return saved
+
+    def _save_next(self) -> Operand:
+        if not (self._first_next or self._root.emits_steps):
+            with self.at_start(has_tests=False):
+                self._first_next = super()._save_next()
+        return super()._save_next()
+
+    def keep_variables(self, names: list[Term], emits_next: bool = False) -> None:
+        """An inlined `emit` copies the source, so only its constraint needs any of them."""
+        constraint = self.units.row_constraint
+        unread = set(names) - constraint.free if emits_next and constraint else set()
+        for name in filterfalse(unread.__contains__, names):
+            self.assign_term(name, make(Kind.VARIABLE, data=name.data))
+        self._unassigned = [name for name in names if name in unread]
 
     @contextmanager
     def preserve(self, names: Iterable[Term]) -> Iterator[None]:
@@ -298,6 +317,7 @@ class FlatEmitter(Emitter, ShapeWriter):
         leads to a stored state, so the constraint is not tested for it.
         """
         changes = self._list_changes()
+        unassigned, self._unassigned = self._unassigned, []
         # Equal values have equal ids, so the step stutters if `old xor new` is 0 for all columns.
         different: Operand = 0
         for column, value in changes.items():
@@ -309,7 +329,11 @@ class FlatEmitter(Emitter, ShapeWriter):
         is_cut: Operand = 0
         if constraint is not TRUE:
             is_cut = self.all_of([lambda: is_step, lambda: self.negate(self.test(constraint))])
-        by_kernel = partial(self.call, "emit_cut")
+
+        def by_kernel() -> Operand:
+            Emitter.keep_variables(self, unassigned)
+            return self.call("emit_cut")
+
         return self.choose(is_cut, by_kernel, partial(self._write_row, changes, is_step))
 
     def _list_changes(self) -> dict[Term, Operand]:
@@ -320,7 +344,10 @@ class FlatEmitter(Emitter, ShapeWriter):
         """
         changes = {}
         for variable in self.units.variables:
-            for column in self.units.partitions.list_columns(make(Kind.NEXT, data=variable)):
+            name = make(Kind.NEXT, data=variable)
+            if name in self._unassigned:
+                continue
+            for column in self.units.partitions.list_columns(name):
                 # `source` is the variable of the current state whose register the column has, if
                 # any.
                 source = self.variables.get(self.known.get(column, 0))

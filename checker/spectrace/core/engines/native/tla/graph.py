@@ -11,6 +11,9 @@ With a VIEW or a symmetry, the state that is stored for a target may differ from
 led there. An atom about a step must see that successor, so it is kept for each edge, as its
 *arrival*.
 
+The search may have compressed its rows. Atoms are then evaluated on restored copies of a few at a
+time. Only what follows edges in machine code needs them all restored.
+
 The work is done in *rounds*. Between two, the limits are tested, and busy code may be optimised.
 """
 
@@ -19,6 +22,7 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 from contextlib import AbstractContextManager, nullcontext
+from functools import cached_property
 
 import numpy as np
 from numpy.typing import NDArray
@@ -47,7 +51,10 @@ from spectrace.core.tla.semantics.terms import Term
 from spectrace.core.tla.semantics.values import State
 
 ROUND = 1 << 16  # states or steps for each thread, between two chances to optimise the code
+PIECE_BYTES = 1 << 18  # of compressed rows that are restored at once
 SAMPLE = 1 << 11  # so few states or steps are not worth interrupting
+
+OTHER_STEPS = "the steps from a state are not the same each time"
 
 Numbers = NDArray[np.int32]
 Edges = NDArray[np.int64]
@@ -58,6 +65,12 @@ def _allocate(dtype: type[np.integer], count: int) -> Array:
     region = reserve(count * np.dtype(dtype).itemsize)
     region.grow(region.reserved)
     return region.view(dtype, count)
+
+
+def _locate(rows: Rows, key_words: int, states: Numbers) -> NDArray[np.int64]:
+    """The addresses of the ids of some states."""
+    words: int = rows.shape[1]
+    return address_of(rows) + 8 * (key_words + words * states.astype(np.int64))
 
 
 class TlaGraph:
@@ -89,24 +102,35 @@ class TlaGraph:
         self._first_action = len(state_atoms)
         self._units: dict[Term, int] = {}  # the number of each atom's compiled function
         self._compile(state_atoms)
-        self._partition = search.plain_partition  # the search's table of rows, uncompressed
-        self._rows = self._partition.rows()
-        self._arrivals: Rows | None = None  # the successor of each edge, if a view may hide it
-        max_edges = searched.transitions
+        self._partition = search.partition  # the search's table of rows
+        self._count = self._partition.count
+        self._searched = searched
+        self._has_arrivals = bool(machine.model.symmetry or (machine.model.view and action_atoms))
+        self._known_arrivals: Rows | None = None
         self.initial = np.arange(sum(self._search.level_sizes[:1]), dtype=np.int32)
         log = search.take_edge_log()
-        if log and searched.exhausted and log.states == len(self._rows) <= MAX_NODES:
+        if log and searched.exhausted and log.states == self._count <= MAX_NODES:
             self.ends, self.targets = log.ends, log.targets
             return
         del log  # to free its memory
-        self.ends = np.zeros(len(self._rows) + 1, np.int64)
-        if machine.model.symmetry or (machine.model.view and action_atoms):
-            size = (max_edges + 1) * self._machine.state_words
-            self._arrivals = _allocate(np.uint64, size).reshape(max_edges + 1, -1)
-        self.targets = self._collect_edges(max_edges, searched.exhausted)
+        self.ends, self.targets = self._collect_edges()
+
+    @property
+    def _arrivals(self) -> Rows | None:
+        """The successor of each edge, if it may differ from the target. No log has these."""
+        if self._has_arrivals and self._known_arrivals is None:
+            ends, targets = self._collect_edges()
+            if not (np.array_equal(ends, self.ends) and np.array_equal(targets, self.targets)):
+                raise NotCompilable(OTHER_STEPS)
+        return self._known_arrivals
+
+    @cached_property
+    def _rows(self) -> Rows:
+        """All rows, for kernels that follow edges. Compressed ones are restored for that."""
+        return self._search.plain_partition.rows()
 
     def state(self, number: int) -> State:
-        return self._machine.decode_row(self._rows[number])
+        return self._machine.decode_row(self._search.row(number))
 
     def successor(self, edge: int) -> State:
         if self._arrivals is None:
@@ -146,6 +170,9 @@ class TlaGraph:
         """The id of the set of all permutations that `find_canonisers` could give."""
         ties = np.zeros(len(places), np.uint32)
         locate = self._locate_successors if of_successors else self._locate_states
+        locate(
+            places[:0]
+        )  # restores the rows or finds the arrivals, for which it needs the threads
 
         def find(_thread: int, chunk: range) -> int:
             part = slice(chunk.start, chunk.stop)
@@ -168,29 +195,30 @@ class TlaGraph:
         return self._locate_states(self.targets[edges])
 
     def _locate_states(self, states: Numbers) -> NDArray[np.int64]:
-        first = address_of(self._rows) + 8 * self._machine.key_words
-        return first + 8 * self._machine.words * states.astype(np.int64)
+        return _locate(self._rows, self._machine.key_words, states)
 
-    def _collect_edges(self, max_edges: int, is_whole: bool) -> Numbers:
-        """Fills `ends` and the arrivals, and returns the targets. Threads take chunks of states.
-
-        is_whole: the search was exhaustive, so every successor must be a stored state.
-        """
-        targets = _allocate(np.int32, max_edges + 1)
-        columns = [targets] if self._arrivals is None else [targets, self._arrivals]
-        degree = 1 + 2 * max_edges // len(self.ends)  # the room for each state: twice the mean
+    def _collect_edges(self) -> tuple[Edges, Numbers]:
+        """Returns the ends and the targets, and notes the arrivals. Threads take chunks."""
+        max_edges = self._searched.transitions
+        ends = np.zeros(len(self._rows) + 1, np.int64)
+        columns = [_allocate(np.int32, max_edges + 1)]
+        if self._has_arrivals:
+            size = (max_edges + 1) * self._machine.state_words
+            columns.append(_allocate(np.uint64, size).reshape(max_edges + 1, -1))
+        degree = 1 + 2 * max_edges // len(ends)  # the room for each state: twice the mean
 
         def collect(_thread: int, states: range) -> EdgeChunk:
             empty = [column[:0] for column in columns]
             return self._collect_chunk(states, enlarge(empty, degree * len(states)))
 
         with self._machine.erase_effects(), self._watching(len(self._rows)):
-            whole = EdgeChunk(self.ends, columns)
+            whole = EdgeChunk(ends, columns)
             done = join_edges(self._partition.pool, whole, collect, self._end_round)
-        if is_whole and done < len(self.ends) - 1:
-            raise NotCompilable("the steps from a state are not the same each time")
-        self.ends[done:] = self.ends[done]
-        return targets[: self.ends[-1]]
+        if self._searched.exhausted and done < self._count:  # each successor must be stored then
+            raise NotCompilable(OTHER_STEPS)
+        ends[done:] = ends[done]
+        self._known_arrivals = columns[1] if self._has_arrivals else None
+        return ends, columns[0][: ends[-1]]
 
     def _collect_chunk(self, states: range, columns: list[Array]) -> EdgeChunk:
         """Returns the edges of some states, in `columns`: the targets, and perhaps the arrivals.
@@ -203,7 +231,7 @@ class TlaGraph:
         done = 0
         with self._machine.borrow() as context:
             while True:
-                arrivals = 0 if self._arrivals is None else address_of(columns[1])
+                arrivals = address_of(columns[1]) if self._has_arrivals else 0
                 rest = states.start + done, ends[done:], columns[0], arrivals
                 done += STEPS.collect_edges(context.address, self._partition.p, buffer, *rest)
                 rows = context.words[h.ROWS] if done < len(states) else 0
@@ -231,7 +259,28 @@ class TlaGraph:
             with self._machine.borrow() as context:
                 return chunk.start + STEPS.evaluate_formula(context.address, unit, *arrays)
 
-        done = self._run_in_rounds(evaluate, len(sources))
+        def evaluate_compressed(_thread: int, chunk: range) -> int:
+            machine, arena = self._machine, self._partition.arena
+            size = min(len(chunk), max(1, PIECE_BYTES // (8 * machine.words)))
+            rows, following = np.empty((2, size, machine.words), np.uint64)
+            numbers = np.arange(size, dtype=np.int32)
+            addresses = _locate(following, machine.key_words, numbers) if len(edges) else NO_EDGES
+            with machine.borrow() as context:
+                for first in chunk[::size]:
+                    part = slice(first, min(first + size, chunk.stop))
+                    count = len(arena.gather(sources[part], rows))
+                    arena.gather(self.targets[edges[part]], following)
+                    arrays = rows, numbers[:count], addresses, results[part]
+                    if (done := STEPS.evaluate_formula(context.address, unit, *arrays)) < count:
+                        return first + done
+            return chunk.stop
+
+        # The threads must not be the first to ask for the arrivals, which are found by threads.
+        needs_arrivals = len(edges) and self._arrivals is not None
+        work = (
+            evaluate_compressed if self._partition.compressed and not needs_arrivals else evaluate
+        )
+        done = self._run_in_rounds(work, len(sources))
         if done < len(sources):
             following = self.successor(edges[done]) if len(edges) else None
             evaluator = self._machine.fallback.evaluator

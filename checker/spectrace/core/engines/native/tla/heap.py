@@ -215,7 +215,7 @@ class Context:
         self._stack = reserve(STACK_BYTES + STACK_SLACK_BYTES)
         self._states = allocate_private(2 * (state_words + 1)).reshape(2, -1)
         # There is a counter for each action. `fired` leaves out that of the pseudo-action 0.
-        self._fired = allocate_private(actions + 1)
+        self._fired = allocate_private(actions + 4)  # they are cleared four at a time
         self.fired = self._fired[1:actions]
         """The steps of each action from the state that was expanded last."""
         self.samples = np.zeros((h.SAMPLED_STATES, state_words), np.uint64)

@@ -110,13 +110,14 @@ JOIN_FACTORS = {
 }
 FLAT_FACTOR = 3  # a run's least weight if flat code is possible: it gains more and compiles faster
 MIN_LOOKUPS_PER_HIT = 8  # a memo with fewer hits than one in this many lookups is not worth it
+MAX_LOOKUPS_PER_HIT = 24  # the same for a unit with loops, once it has run for long
 LEVEL_FACTOR = 40  # level 2 takes this many times the weighted runs of level 1
 LEVEL_RATIO = 6  # the check must also have run this many times as long as LLVM for the first level
 RUNS_PER_RETRY = 50  # flat code is written again if more than one in so many runs is a retry
 MIN_RETRIES = 1000  # so many retries are tolerated on top of that
 DOUBT_RETRIES = 20  # a doubt counts as so many retries
 MAX_FAILURES = 3  # a unit whose flat code has been rejected so often gets general code
-FORKED_LINES = 8000  # a fork compiles half of a first module of this length, if a core is idle
+FORKED_LINES = 8000  # a fork compiles half of the general code of this length, if a core is idle
 MAX_FORKED_BYTES = 1 << 29  # a larger process takes too long to fork
 SLOW_LINES = 4000  # with full effort, these take a quarter of a second
 POLL_SECONDS = 0.02
@@ -274,7 +275,9 @@ class Linker:
         for number, unit in self._units.by_number.items():
             is_missed = runs[number] > MIN_LOOKUPS_PER_HIT * hits[number] + busy_runs // 4
             is_cheap = unit.mode is not Mode.REFERENCE and not unit.loop_depth
-            unit.skips_memo |= is_missed and is_cheap and bool(unit.keys)
+            is_useless = runs[number] > MAX_LOOKUPS_PER_HIT * hits[number] + 5 * busy_runs
+            is_useless &= unit.mode is not Mode.REFERENCE
+            unit.skips_memo |= ((is_missed and is_cheap) or is_useless) and bool(unit.keys)
         profile = Profile(runs, hits, frozenset(self._fallback.doubts))
         modules = {effort: _Module(effort) for effort in (Effort.LIGHT, *_EFFORTS.values())}
         called: set[Unit] = set()  # the units that the new flat code calls
@@ -329,8 +332,7 @@ class Linker:
         """Compiles a module, and switches the tables to its functions."""
         started = time.thread_time()
         functions = list(module.functions.values())
-        # The search waits for the first module, and has not yet filled the memory.
-        if not self._engines and _is_worth_forking(functions):
+        if module.effort is Effort.NONE and _is_worth_forking(functions):
             engine = create_engine(*map_halves(module.compile, functions))
         elif self._in_background and module.is_slow:
             if (code := self._compile_apart(module)) is None:

@@ -107,7 +107,6 @@ SPLIT_AFTER = 20_000  # states, after which a search considers splitting variabl
 # since the heap reserves three times what it may use.
 ADDRESS_SHARE = 10
 MEMO_SHARE = 16  # the memos of all threads get one part in this many of the memory
-MANY_INITIAL_STATES = 1 << 20  # the room that is asked for once the first buffer is too small
 MAX_MEMO_BYTES = 1 << 29  # of one thread
 # This many contexts have large memos. Further ones are *thrifty*: they keep theirs small, and rely
 # on a memo that all threads share.
@@ -287,9 +286,9 @@ class Machine:
         is_shared = threads > GENEROUS_CONTEXTS
         self._shared_bytes = is_shared * threads * min(SHARED_MEMO_BYTES, self._memo_bytes // 2)
         self._shared_memo = reserve(self._shared_bytes)
-        # A word has 8 bytes, so the buffer for that many rows takes at most an eighth of the
-        # memory.
-        self._expected_initial = min(MANY_INITIAL_STATES, memory // (64 * self.words))
+        # The rows that are asked for once the first buffer for the initial states is too small.
+        # They could fill an eighth of the memory, but only the written ones take any.
+        self._expected_initial = memory // (64 * self.words)
         # A context is idle, borrowed for a block, or leased to a worker of the search.
         self._idle: list[Context] = []
         self._leases: weakref.WeakKeyDictionary[Worker, Context] = weakref.WeakKeyDictionary()
@@ -550,6 +549,13 @@ class Machine:
             raise NotCompilable("a temporal formula reads the level")
         self._linker.compile_pending()
         return [unit.number for unit in units]
+
+    def list_read_places(self, unit: int) -> set[int]:
+        """The places in a state whose ids decide a predicate's value; none if it has effects."""
+        term = self.units.by_number[unit].term
+        names = () if term.has_effects else term.free
+        columns = (column for name in names for column in self.partitions.list_columns(name))
+        return set(map(self.layout.place_of, columns))
 
     def add_actions(self, terms: Iterable[Term]) -> list[int]:
         """Compiles more next-state relations. Their steps count as those of the first action."""

@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 
 WATCHED_LEVEL = 1 << 10  # before a smaller level, a return to Python would be a noticeable cost
 SAMPLED_STATES = 32
+COUNTED_LEVELS = 4
 
 
 class LevelCounts(NamedTuple):
@@ -25,10 +26,8 @@ class LevelCounts(NamedTuple):
     depth: int
     expanded: int
     transitions: int
-    previous: int
-    """The states of the last level."""
-    waiting: int
-    """Those of the next."""
+    sizes: tuple[int, ...]
+    """The states of the last few levels, up to the one that waits."""
     permutations: int
     """The most states that one stands for."""
 

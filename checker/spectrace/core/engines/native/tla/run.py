@@ -388,28 +388,37 @@ class TlaExploration(SearchRunner):
         search.interlude = None if self.machine.has_effects else self.interlude
         search.run_interlude = partial(run_interlude, self.machine, self.expand_row)
         search.split_after, search.is_trial = self._split_after, self._is_trial
-        # The graph for temporal properties and the counts of actions read the stored rows directly.
-        search.may_compress = not (self.model.temporal_properties or self.on_actions)
+        # Counting actions and computing edges again read the stored rows directly.
+        model = self.model
+        has_graph = model.temporal_properties and not self._has_second_search
+        search.may_compress = not self.on_actions and (not has_graph or self._can_keep_edges())
         # An archive stores growing values outside the heap. But a saved folder and the files of a
         # paged heap have only the heap, and under symmetry the least permutation may depend on ids.
-        search.may_archive = self.may_archive and search.may_compress
+        search.may_archive = self.may_archive and not (model.temporal_properties or self.on_actions)
         search.may_archive &= not (self._is_saved or self.model.symmetry or is_paging())
         # Registers hold ids too, and a row with an action holds more than ids.
         has_other_ids = self.machine.bank is not None or self.on_actions
         if self.model.view and self.may_collect and not (has_other_ids or is_paging()):
             search.collector = Collector(self.machine, search.partition)
         if self._can_keep_edges():
-            search.edge_log = EdgeLog(search.partition, search.threads)
+            permuted_words = self.machine.state_words if model.symmetry else 0
+            search.edge_log = EdgeLog(search.partition, search.threads, permuted_words)
         return search
+
+    @property
+    def _has_second_search(self) -> bool:
+        """Would temporal properties be checked after another search, without the SYMMETRY?"""
+        return bool(self.model.symmetry) and not self.model.unguarded
 
     def _can_keep_edges(self) -> bool:
         """Are the steps of the search those of the graph, and may they take memory early?
 
-        The graph is that of the model without SYMMETRY and effects, and needs more under a VIEW.
+        The graph is that of the model without effects, and without a SYMMETRY that is not proved.
+        It needs more under a VIEW.
         """
         model = self.model
         is_wanted = self.may_keep_edges and bool(model.temporal_properties)
-        is_same = not (model.symmetry or model.view or self.machine.has_effects)
+        is_same = not (self._has_second_search or model.view or self.machine.has_effects)
         return is_wanted and is_same and not is_paging() and address_space_left() == UNLIMITED
 
     def _prepare_spill(self, search: MemorySearch) -> bool:

@@ -101,7 +101,7 @@ class SafetyGraph(TlaGraph):
 
         Raises Undecided.
         """
-        total = len(self._rows)
+        total = self._count
         try:
             batches = [batch for prefix in prefixes for batch in self._list_batches(prefix)]
             counts = [total // part for part in FIRST_PARTS if total // part >= FIRST_ROUND]
@@ -134,7 +134,7 @@ class SafetyGraph(TlaGraph):
         with suppress(Undecided):
             for stride in (SAMPLE_STRIDE, 1):
                 for condition in conditions:
-                    masks = np.zeros(len(self._rows), np.int64)
+                    masks = np.zeros(self._count, np.int64)
                     masks[::stride] = 1
                     self._filter(masks, make(Kind.NOT, condition), [], NO_IDS, LARGE_CACHE)
                     if masks.any():
@@ -192,14 +192,15 @@ class SafetyGraph(TlaGraph):
             for place in machine.layout.list_places(name.data.index)
         ]
         formula = unit, words, ids, np.array(places, np.int64)
-        arrivals = 0 if self._arrivals is None else address_of(self._arrivals)
-        edges = self.ends if term.level is Level.ACTION else NO_EDGES, self.targets, arrivals
+        rows, is_action = self._rows, term.level is Level.ACTION
+        arrivals = address_of(self._arrivals) if is_action and self._arrivals is not None else 0
+        edges = self.ends if is_action else NO_EDGES, self.targets, arrivals
         caches: dict[int, Array] = defaultdict(
             partial(np.zeros, (entries, CACHE_COLUMNS), np.int64)
         )
 
         def evaluate(thread: int, chunk: range) -> int:
-            states = caches[thread], self._rows, chunk.start, chunk.stop, masks
+            states = caches[thread], rows, chunk.start, chunk.stop, masks
             with machine.borrow() as context:
                 return KERNELS.filter_masks(context.address, *formula, *states, *edges)
 

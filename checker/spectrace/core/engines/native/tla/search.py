@@ -28,6 +28,8 @@ from __future__ import annotations
 import time
 from bisect import bisect_left
 from collections.abc import Callable
+from itertools import pairwise
+from random import Random
 from typing import Any
 
 import numpy as np
@@ -46,7 +48,12 @@ from spectrace.core.engines.native.tla.archive import Archive, adapt_kernel
 from spectrace.core.engines.native.tla.collector import MIN_YOUNG_BYTES, Collector
 from spectrace.core.engines.native.tla.machine import Machine
 from spectrace.core.engines.native.tla.partition import Partition
-from spectrace.core.engines.native.tla.pausing import WATCHED_LEVEL, Interlude, LevelCounts
+from spectrace.core.engines.native.tla.pausing import (
+    COUNTED_LEVELS,
+    WATCHED_LEVEL,
+    Interlude,
+    LevelCounts,
+)
 from spectrace.core.engines.native.tla.splitting import choose_partitions
 from spectrace.core.engines.profiles import ActionCounts
 from spectrace.core.system.clocks import perf_counter
@@ -77,6 +84,7 @@ SLICE_HEAP_BYTES = 1 << 21  # that a slice of many levels should add, since it c
 class TlaMemorySearch(MemorySearch):
     """A `MemorySearch` over the rows of a `Machine`. The `settings` are those of the base class."""
 
+    compresses_early = True
     may_archive = False
     """May the search start an archive (archive.py)? Set it before `run`."""
     edge_log: EdgeLog | None = None
@@ -248,11 +256,11 @@ class TlaMemorySearch(MemorySearch):
         return stopped
 
     def _count_levels(self) -> LevelCounts:
-        before, expanded, _ = [0, *self._ends[-3:]][-3:]
+        ends = [0, *self._ends[-1 - COUNTED_LEVELS :]][-1 - COUNTED_LEVELS :]
         transitions = int(self._sum_counters()[0])
         permutations = 1 + len(self._machine.canonicalizer.permutations)
-        sizes = expanded - before, self._frontier
-        return LevelCounts(self._depth, expanded, transitions, *sizes, permutations)
+        sizes = tuple(end - start for start, end in pairwise(ends))
+        return LevelCounts(self._depth, ends[-2], transitions, sizes, permutations)
 
     @property
     def _watched_level(self) -> int:
@@ -378,6 +386,12 @@ class TlaMemorySearch(MemorySearch):
         Choosing predecessors by the order of rows would not make the path unique, as ids vary.
         """
         return self.follow_parents(state_id)
+
+    def sample(self, count: int) -> Rows:
+        """Draws states by their numbers, which unlike their ids do not depend on the threads."""
+        numbers = Random(0).sample(range(self._distinct), min(count, self._distinct))
+        rows = np.empty((len(numbers), self.kernel.words), np.uint64)
+        return self.partition.arena.gather(np.array(numbers, np.int64), rows)
 
     def count_steps(self) -> list[int]:
         """Returns the steps of each action so far.

@@ -46,10 +46,10 @@ from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.tla.analysis import is_constant, is_tail_recursive
 from spectrace.core.engines.native.tla.chance import shuffle_elements, shuffle_positions
 from spectrace.core.engines.native.tla.composition import BEGIN, END
-from spectrace.core.engines.native.tla.emitter import MEMO_COST, Emitter, Rule
+from spectrace.core.engines.native.tla.emitter import MANY_VARIABLES, MEMO_COST, Emitter, Rule
 from spectrace.core.engines.native.tla.expressions import evaluate_call, list_set
 from spectrace.core.engines.native.tla.heap import encode_number
-from spectrace.core.engines.native.tla.units import Goal, Mode
+from spectrace.core.engines.native.tla.units import Goal, Mode, is_in_state
 from spectrace.core.engines.native.tla.writer import Operand
 from spectrace.core.tla.semantics.sampling import is_guard
 from spectrace.core.tla.semantics.terms import (
@@ -110,6 +110,8 @@ def solve(code: Emitter, todo: Conjuncts, goal: Goal, guards: int = 0) -> None:
         rest = _share(code, rest)
         for disjunct in term.operands:
             _solve_disjunct(code, (disjunct, *rest), goal, guards)
+    elif len(kept := _list_unchanged(todo, goal)) >= MANY_VARIABLES:
+        _solve_unchanged(code, kept, todo[len(kept) :], goal)
     elif term.kind is Kind.EQUAL and _assigns(term, goal):
         code.assign_term(*term.operands)
         solve(code, rest, _without(goal, term.operands[0]))
@@ -168,6 +170,27 @@ def _assigns(term: Term, goal: Goal) -> bool:
     r"""Does `x' = e`, `x' \in e` or `x' \subseteq e` assign? x' must be missing, but none in e."""
     name, value = term.operands
     return name in goal.missing and value.free.isdisjoint(goal.missing)
+
+
+def _list_unchanged(todo: Conjuncts, goal: Goal) -> list[Term]:
+    """The different primed variables that the first conjuncts assign by `x' = x`."""
+    kept: dict[Term, None] = {}
+    for term in todo:
+        if term.kind is not Kind.EQUAL or not _assigns(term, goal):
+            break
+        new, old = term.operands
+        is_same = (new.kind, old.kind) == (Kind.NEXT, Kind.VARIABLE) and new.data is old.data
+        if not (is_same and is_in_state(new)) or new in kept:
+            break
+        kept[new] = None
+    return list(kept)
+
+
+def _solve_unchanged(code: Emitter, kept: list[Term], rest: Conjuncts, goal: Goal) -> None:
+    goal = replace(goal, missing=goal.missing.difference(kept))
+    if rest or not goal.is_test:  # an ENABLED would stop before it has read them
+        code.keep_variables(kept, emits_next=not (rest or goal.missing) and goal.kernel == "emit")
+    solve(code, rest, goal)
 
 
 def _without(goal: Goal, name: Term) -> Goal:
@@ -491,7 +514,7 @@ def _evaluate_enabled(code: Emitter, term: Term) -> Operand:
 
     A finished step sets the status STOPPED, which `resume` turns into TRUE.
     """
-    with code.preserve(sort_terms(term.data)), code.until_stopped():
+    with code.preserve_next(sort_terms(term.data)), code.until_stopped():
         solve(code, term.operands, Goal(frozenset(term.data), is_test=True))
     return code.call("resume")
 

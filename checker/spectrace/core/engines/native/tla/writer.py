@@ -98,6 +98,12 @@ class Writer:
         self.store(pointer, initial)
         return pointer
 
+    def allocate(self, words: int) -> str:
+        """The address of a new buffer, as a number."""
+        pointer = f"%r{next(self._numbers)}"
+        self._head.append(f"{pointer} = alloca [{words} x i64]")
+        return self.compute_once(f"ptrtoint ptr {pointer} to i64")
+
     def load(self, pointer: Operand) -> Operand:
         return self.compute(f"load i64, ptr {pointer}")
 

@@ -1,6 +1,6 @@
-; made from 7c465962c17db44f5c37b41ac10d81abb8bea57ecea2ae70a0c54eb129df3706
+; made from 4ceb1985231ca5ceb8a754f8c393386efe0b4e6b690d174db4ed34f76149661b
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+define internal fastcc void @add_extent_0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %2, -65536
   %5 = add nsw i64 %4, 65536
   %6 = add i64 %1, 80
@@ -119,7 +119,7 @@ define i64 @allocate(i64 %0, i64 %1) nounwind {
   br i1 %23, label %24, label %26
 24:
   store i64 0, ptr %3, align 8
-  call fastcc void @0(ptr %3, i64 %0, i64 %1)
+  call fastcc void @add_extent_0(ptr %3, i64 %0, i64 %1)
   %25 = load i64, ptr %3, align 8
   br label %31
 26:
@@ -160,7 +160,7 @@ define i64 @allocate_zeroed(i64 %0, i64 %1, i64 %2) nounwind {
   br i1 %25, label %26, label %28
 26:
   store i64 0, ptr %4, align 8
-  call fastcc void @0(ptr %4, i64 %0, i64 %5)
+  call fastcc void @add_extent_0(ptr %4, i64 %0, i64 %5)
   %27 = load i64, ptr %4, align 8
   br label %34
 28:

@@ -1,4 +1,4 @@
-; made from fb4a0ecc0ab96bdedade3873d70a816230e1f1728d39a1e831e273081dcc9236
+; made from 2ba72a0a675a4c9c88b671975234bfa333e36e3aa7793755e132615e81c33f51
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @split_groups(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {

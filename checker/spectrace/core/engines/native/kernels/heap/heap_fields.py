@@ -281,7 +281,10 @@ WIDE_RESULT_BITS = 12
 FAMILIES = WIDE_RESULTS + (32 << WIDE_RESULT_BITS) + 4096  # the tables of the families
 FAMILY_COUNT = 16
 FAMILY_BYTES = 4096
-RENAME_CACHE = FAMILIES + FAMILY_COUNT * FAMILY_BYTES  # the cache of permuted values
+# For each place in a state, a recent value that no permutation changes.
+FIXED_VALUES = FAMILIES + FAMILY_COUNT * FAMILY_BYTES
+FIXED_PLACES = 1 << 10  # further places share these
+RENAME_CACHE = FIXED_VALUES + ID_BYTES * FIXED_PLACES  # the cache of permuted values
 MAX_SYMMETRY_CACHE_BYTES = 1 << 23  # of this and the next; a small group uses only their start
 LEAST_CACHE = RENAME_CACHE + MAX_SYMMETRY_CACHE_BYTES  # the cache of least permutations
 MEMOS = LEAST_CACHE + MAX_SYMMETRY_CACHE_BYTES  # the offset of the tables of memos

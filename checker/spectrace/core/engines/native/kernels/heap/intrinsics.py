@@ -42,6 +42,28 @@ def copy_ids(builder: Any, source: Any, target: Any) -> None:
     store_at(builder, target, _load_ids(builder, source), align=4)
 
 
+@instruction(void(int64, int64, int64))
+def blend_ids(builder: Any, source: Any, target: Any, mask: Any) -> None:
+    """Copies those of SCAN_IDS ids that have a bit in the mask. It writes the others again."""
+    bits = ir.Constant(ir.VectorType(I32, SCAN_IDS), [1 << i for i in range(SCAN_IDS)])
+    own = builder.and_(splat(builder, builder.trunc(mask, I32), SCAN_IDS), bits)
+    is_copied = builder.icmp_unsigned("==", own, bits)
+    ids = builder.select(is_copied, _load_ids(builder, source), _load_ids(builder, target))
+    store_at(builder, target, ids, align=4)
+
+
+@instruction(void(int64, int64))
+def add4(builder: Any, source: Any, target: Any) -> None:
+    """Adds 4 words to those at `target`."""
+    words = (load_as(builder, at, ir.VectorType(I64, 4), align=8) for at in (source, target))
+    store_at(builder, target, builder.add(*words), align=8)
+
+
+@instruction(void(int64))
+def clear4(builder: Any, target: Any) -> None:
+    store_at(builder, target, ir.Constant(ir.VectorType(I64, 4), None), align=8)
+
+
 @instruction(uint64(int64, int64))
 def get_pair(builder: Any, base: Any, index: Any) -> Any:
     """The ids `index` and `index + 1` as one word."""

@@ -41,7 +41,7 @@ from ..instructions import acquire, call_at, get, get32, load, prefetch, put, pu
 from ..kernel_code import kernel
 from ..table import called, copy, differ, hash_row, home_group, inlined, seek
 from . import heap_fields as fields
-from .intrinsics import frame_address, release
+from .intrinsics import SCAN_IDS, add4, blend_ids, clear4, frame_address, release
 from .memos import (
     TIMING,
     choose_shared_entry,
@@ -68,6 +68,8 @@ MIN_PAGE_BYTES = 1 << 12
 CACHE_LINE = 64
 CACHED_TABLE_BITS = 15  # a heap with such a table is in the processor's caches
 KEYS_AT_ONCE = 32
+SHORT_STATE_WORDS = 6
+FEW_COUNTERS = 16
 ONE_LEVEL = 2  # the difference between the ids of consecutive small numbers
 
 
@@ -270,6 +272,34 @@ def begin(context):
 # steps
 
 
+@kernel("int64(int64, int64, int64)")
+def keep_ids(context, first, mask):
+    """Does an UNCHANGED for the place `first + i` of each bit i. A state has SCAN_IDS or more."""
+    current, following = load(context, fields.CURRENT), load(context, fields.NEXT)
+    last = load(load(context, fields.HEAP), fields.VARIABLES) - SCAN_IDS
+    while mask:
+        place = min(first, last)
+        offset = fields.ID_BYTES * place
+        blend_ids(current + offset, following + offset, (mask & 255) << first - place)
+        mask = np.int64(np.uint64(mask) >> np.uint64(SCAN_IDS))
+        first += SCAN_IDS
+    return 0
+
+
+@kernel("int64(int64, int64)")
+def save_next(context, buffer):
+    words = load(load(context, fields.HEAP), fields.STATE_WORDS)
+    copy(load(context, fields.NEXT), buffer, words)
+    return 0
+
+
+@kernel("int64(int64, int64)")
+def restore_next(context, buffer):
+    words = load(load(context, fields.HEAP), fields.STATE_WORDS)
+    copy(buffer, load(context, fields.NEXT), words)
+    return 0
+
+
 @inlined
 def write_view(context, state, row):
     """Writes a state's key to the start of a row: some of its ids, or the value of the VIEW."""
@@ -277,7 +307,9 @@ def write_view(context, state, row):
     store(row, load(heap, fields.KEY_WORDS) - 1, 0)  # the ids may fill only half of the last word
     places = load(heap, fields.KEY_PLACES)
     if places:
-        for index in range(load(heap, fields.KEY_IDS)):
+        words = 0 if load(heap, fields.VIEW) else load(heap, fields.KEY_IDS) >> 1  # all in order
+        copy(state, row, words)
+        for index in range(2 * words, load(heap, fields.KEY_IDS)):
             put32(row, index, get32(state, load(places, index)))
         return
     use_states(context, state, load(context, fields.SPARE))
@@ -312,7 +344,7 @@ def write_keys(context, rows, count):
 def draft_row(context, state, source):
     """Copies a state to the next row, which does not count yet. Returns 0 if it equals the source.
 
-    It reads one id at a time, since a wider load would wait until the stores of them all are done.
+    A short one is read id by id, since a wider load waits until the stores of them all are done.
     """
     heap = load(context, fields.HEAP)
     key_words = load(heap, fields.KEY_WORDS)
@@ -322,6 +354,9 @@ def draft_row(context, state, source):
     # If OUT is full, the state is copied onto itself, so the loop only compares.
     if rows >= load(context, fields.CAP):
         target = state
+    if state_words > SHORT_STATE_WORDS:
+        copy(state, target, state_words)
+        return differ(state, source, state_words)
     different = np.int64(0)
     for index in range(2 * state_words):
         value = get32(state, index)
@@ -447,8 +482,9 @@ def restart(context):
     store(context, fields.CUT, 0)
     store(context, fields.VIOLATED, 0)
     store(context, fields.STUTTERED, 0)
-    for action in range(load(heap, fields.ACTIONS)):
-        store(load(context, fields.FIRED), action, 0)
+    fired = load(context, fields.FIRED)
+    for action in range(0, load(heap, fields.ACTIONS), 4):  # the array has spare words
+        clear4(fired + 8 * action)
 
 
 @inlined
@@ -517,6 +553,16 @@ def is_first(context, event):
 
 
 @inlined
+def add_counters(source, target, count):
+    """Few are added one by one, since a wider load waits until the stores of them all are done."""
+    wide = count & -4 if count > FEW_COUNTERS else 0
+    for index in range(0, wide, 4):
+        add4(source + 8 * index, target + 8 * index)
+    for index in range(wide, count):
+        store(target, index, load(target, index) + load(source, index))
+
+
+@inlined
 def prefetch_values(context, row):
     """Fetches the values of the row that follows, which is likely to be expanded next."""
     heap = load(context, fields.HEAP)
@@ -561,8 +607,9 @@ def successors(row, out, cap, stats, event, memo):
         load(context, fields.GENERATED) - load(context, fields.CUT) - rows,
     )
     store(event, events.CUT, load(event, events.CUT) + load(context, fields.CUT))
-    for action in range(load(load(context, fields.HEAP), fields.ACTIONS)):
-        store(stats, action, load(stats, action) + load(load(context, fields.FIRED), action))
+    add_counters(
+        load(context, fields.FIRED), stats, load(load(context, fields.HEAP), fields.ACTIONS)
+    )
     if load(context, fields.VIOLATED) and is_first(context, fields.STEP_EVENT):
         store(event, events.VIOLATED, 1)
     if load(context, fields.GENERATED) == 0 and not is_first(context, fields.DEADLOCK_EVENT):

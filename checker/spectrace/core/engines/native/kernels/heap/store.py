@@ -514,12 +514,24 @@ def merge_items(context, left, left_end, right, right_end, out):
 
 
 @called
+def is_ascending(context, items, n):
+    position = 1
+    while (
+        position < n and compare(context, get32(items, position - 1), get32(items, position)) <= 0
+    ):
+        position += 1
+    return position == n
+
+
+@called
 def sort_items(context, first, n):
     """Sorts the top of the stack. Returns the address of the result, which may be above it.
 
     Short runs are sorted by insertion, and then merged back and forth with the space above.
     """
     width = MAX_INSERTION_SORT
+    if n > MAX_SCANNED and is_ascending(context, first, n):  # as the elements of a filter are
+        return first
     for position in range(n):
         value = get32(first, position)
         start = position - position % width

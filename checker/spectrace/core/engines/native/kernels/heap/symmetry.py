@@ -41,8 +41,9 @@ from numba import njit
 
 from ..instructions import call_at, fetch_add, get32, load, put32, store
 from ..kernel_code import kernel
-from ..table import CALLED, called, inlined, mix_bits
+from ..table import CALLED, called, copy, inlined, mix_bits
 from . import heap_fields as fields
+from .intrinsics import SCAN_IDS, differ_ids
 from .memos import read_clock
 from .steps import begin
 from .store import compare, find_position, first_difference, intern, intern_set, push_items
@@ -368,6 +369,12 @@ def moved_names(context):
     return domain_of(context, load(load(context, fields.HEAP), fields.IDENTITY))
 
 
+@inlined
+def has_few_names(context):
+    """Does a mask of the moved names fit into an id?"""
+    return length_of(context, moved_names(context)) <= fields.ID_BITS
+
+
 @njit("int64(int64, int64)", **CALLED)
 def find_names(context, value):
     """Returns a mask with a bit for each of the `moved_names` that occurs in a value."""
@@ -430,8 +437,7 @@ def find_least_restricted(context, value, tied, is_exact):
 
     Six keys that a state does not use stay tied in 720 ways, which all give the same image.
     """
-    count = length_of(context, moved_names(context))
-    if length_of(context, tied) <= FEW_PERMUTATIONS or count > fields.ID_BITS:
+    if length_of(context, tied) <= FEW_PERMUTATIONS or not has_few_names(context):
         return find_least_variable(context, value, tied, is_exact)
     mask = find_names(context, value)
     if mask == 0:
@@ -491,14 +497,19 @@ def minimise_variable(context, index, states, stride, count, out, is_exact, take
     out_stride = fields.ID_BYTES * (load(load(context, fields.HEAP), fields.VARIABLES) + 2)
     place = index & fields.ID_MASK
     has_left_out = False
+    fixed = skip_ids(context + fields.FIXED_VALUES, place % fields.FIXED_PLACES)
+    value = np.int64(0)
     for row in range(count):
         value = get32(states + row * stride, place)
+        if value == get32(fixed, 0):
+            continue
         own = out + row * out_stride
         # The id before the variables of a form is the set of its tied permutations.
         tied = get32(own, -1)
-        if index != place and length_of(context, tied) == 1:  # a flagged index only breaks ties
-            continue
-        if index & fields.KEYS_ONLY:
+        if length_of(context, tied) == 1:
+            if index == place:  # a flagged index only breaks ties
+                put32(own, place, rename(context, value, get32(items_of(context, tied), 0)))
+        elif index & fields.KEYS_ONLY:
             if is_exact and is_function(value):
                 put32(
                     own, -1, upper_id(minimise(context, domain_of(context, value), tied, is_exact))
@@ -510,6 +521,9 @@ def minimise_variable(context, index, states, stride, count, out, is_exact, take
             # `put32` stores the lower half of the result, which is the image.
             put32(own, place, result)
             put32(own, -1, upper_id(result))
+    may_be_fixed = value == get32(out + (count - 1) * out_stride, place) and not has_left_out
+    if may_be_fixed and has_few_names(context) and find_names(context, value) == 0:
+        put32(fixed, 0, value)
     return has_left_out
 
 
@@ -520,7 +534,7 @@ def canonicalise(context, states, stride, count, is_exact):
     The form of a state with n variables has n + 2 words of 32 bits:
 
         -1         the id of the set of permutations that are still tied; at first the whole group
-        0 to n-1   the least images of the variables; those that the VIEW does not read may be unset
+        0 to n-1   the least images of the variables; the VIEW may leave unread ones as they are
         n          the state's depth, if the model reads `TLCGet("level")`
 
     Within one state, each cache lookup needs the result for the variable before. So one variable is
@@ -535,16 +549,26 @@ def canonicalise(context, states, stride, count, is_exact):
     out = skip_ids(load(context, fields.STACK), 1)
     for row in range(count):
         put32(out, row * (n + 2) - 1, load(heap, fields.GROUP))  # the permutations that are tied
-        if load(heap, fields.HAS_LEVEL):
-            put32(out, row * (n + 2) + n, get32(states + row * stride, n))
-    postponed = skip_ids(out, count * (n + 2))
+        copy(states + row * stride, skip_ids(out, row * (n + 2)), load(heap, fields.STATE_WORDS))
+    # Most variables of a large model have no moved name, and keep their values for long. `others`
+    # has a mask for each SCAN_IDS places, of those in which some state has any other value.
+    others = skip_ids(out, count * (n + 2) + SCAN_IDS)
+    for place in range(0, n, SCAN_IDS):
+        fixed = skip_ids(context + fields.FIXED_VALUES, place % fields.FIXED_PLACES)
+        mask = 0
+        for row in range(count):
+            mask |= differ_ids(skip_ids(out, row * (n + 2) + place), fixed)
+        put32(others, place // SCAN_IDS, mask)
+    postponed = skip_ids(others, n // SCAN_IDS + 1)
     store(context, fields.STACK, postponed)
     order = load(heap, fields.VARIABLE_ORDER)
     # The first pass notes on the stack the variables that had late values, and the second does
     # these.
     for rank in range(load(heap, fields.RANKED_VARIABLES)):
-        if minimise_variable(
-            context, load(order, rank), states, stride, count, out, is_exact, False
+        index = load(order, rank)
+        place = index & fields.ID_MASK
+        if get32(others, place // SCAN_IDS) >> place % SCAN_IDS & 1 and minimise_variable(
+            context, index, states, stride, count, out, is_exact, False
         ):
             push_id(context, rank)
     for address in range(postponed, load(context, fields.STACK), fields.ID_BYTES):

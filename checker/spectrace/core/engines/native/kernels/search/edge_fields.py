@@ -8,6 +8,7 @@ ROOM = next(_index)  # the length of each of the next three arrays of 32-bit num
 ENTRIES = next(_index)  # the address of what the table had for the target of each edge
 STARTS = next(_index)  # of the position in ENTRIES of each state from FIRST on
 DEGREES = next(_index)  # of the number of its edges
+PERMUTED_WORDS = next(_index)  # the last ones of a row, if a step may only permute them; else 0
 
 # These are written often, so they have their own cache line.
 FILL = 16  # the ENTRIES that are taken

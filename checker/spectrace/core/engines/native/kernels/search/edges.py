@@ -6,7 +6,7 @@ number of a state + 1. In a round of several threads it may name a *record* inst
 that has no number yet (parallel.py). After the slice or round, `place_edges` moves the entries to
 the graph, in the order of their sources, and as numbers of states.
 
-A slot is never trusted: a target is accepted only after its row has been compared.
+A target is accepted only after its row has been compared, here or by `match_compressed`.
 """
 
 import numpy as np
@@ -16,6 +16,7 @@ from ..instructions import acquire, fetch_add, get, get32, load, put32
 from ..kernel_code import kernel
 from ..table import called, differ, hash_row, inlined, seek
 from . import edge_fields
+from .packed_rows import equals_packed
 from .round_fields import FIRST_RECORD
 
 NUMBER = (1 << 32) - 1  # the lower half of a slot
@@ -44,16 +45,30 @@ def find_entry(search, records, j):
     row = search[fields.BATCH_BUFFER] + 8 * search[fields.WORDS] * j
     tag = np.int64(get(search[fields.HASHES], j)) & ~NUMBER
     slot = load(search[fields.SLOTS], j)
+    if load(search[fields.PLACES], j) == row:  # it has been compared with a compressed row
+        return get32(slot, 0)
     while True:
         found = acquire(slot, 0)
         entry = found & NUMBER
         if entry == 0:
             return entry
-        if found - entry == tag:
+        if found - entry == tag and entry <= search[fields.COMPRESSED]:
+            if equals_packed(search[fields.BLOCKS], entry - 1, row, search[fields.COMPARED]):
+                return entry
+        elif found - entry == tag:
             stored = locate_entry(search, records, entry)
             if not differ(stored, row, search[fields.COMPARED]):
                 return entry
         slot = next_slot(search, slot)
+
+
+@inlined
+def changes_state(search, state, j):
+    """Is row j of the batch, which has the key of its source, a permutation of that?"""
+    words = load(search[fields.EDGE_LOG], edge_fields.PERMUTED_WORDS)
+    width = 8 * search[fields.WORDS]
+    row, source = search[fields.BATCH_BUFFER] + width * j, search[fields.ARENA] + width * state
+    return differ(row + width - 8 * words, source + width - 8 * words, words) != 0
 
 
 @called
@@ -75,7 +90,7 @@ def note_edges(search, records, first):
         while j < n and get32(search[fields.BATCH_PARENTS], j) == state:
             entry = find_entry(search, records, j)
             put32(load(log, edge_fields.ENTRIES), position, entry)
-            position += entry != state + 1
+            position += entry != state + 1 or changes_state(search, state, j)
             j += 1
         put32(load(log, edge_fields.STARTS), state - base, start)
         put32(load(log, edge_fields.DEGREES), state - base, position - start)

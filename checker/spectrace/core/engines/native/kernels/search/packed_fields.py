@@ -9,6 +9,8 @@ written, and the address of each block. A block has the size of a compressed row
 offset of the rows, a descriptor for each column, the dictionaries, and the rows.
 """
 
+from typing import Annotated, Any, NamedTuple
+
 BLOCK_BITS, TOP, ADDRESSES = range(3)  # in the directory
 ROW_BYTES, ROWS, COLUMNS = range(3)  # in a block
 
@@ -16,3 +18,18 @@ ROW_BYTES, ROWS, COLUMNS = range(3)  # in a block
 # dictionary among the words of the block.
 POSITION_SHIFT = 4
 DICTIONARY_SHIFT = 32
+
+CODE, VALUE, COLUMN, SLOT = range(4)  # in a row of `entries`
+SIZE, DESCRIPTOR = 1, 2  # in a row of `columns`, after the CODE of its last change
+
+
+class Scratch(NamedTuple):
+    """The arrays of a thread that compresses. The annotations give Numba's types."""
+
+    changes: Annotated[Any, "int32[::1]"]
+    flips: Annotated[Any, "uint16[::1]"]
+    slots: Annotated[Any, "int32[::1]"]
+    """Zeros between two blocks, like `differences`."""
+    entries: Annotated[Any, "int64[:, ::1]"]
+    columns: Annotated[Any, "int64[:, ::1]"]
+    differences: Annotated[Any, "int64[:, ::1]"]

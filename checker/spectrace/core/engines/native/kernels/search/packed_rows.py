@@ -35,12 +35,18 @@ def locate_row(directory, state):
 
 
 @inlined
-def read_word(block, row, column):
+def split_descriptor(block, column):
+    """The mask of a column's codes, their first bit in a row, and the address of its dictionary."""
     descriptor = load(block, COLUMNS + column)
     bits = descriptor & (1 << POSITION_SHIFT) - 1
     position = (descriptor & (1 << DICTIONARY_SHIFT) - 1) >> POSITION_SHIFT
-    code = np.int64(get_unaligned(row + (position >> 3))) >> (position & 7) & (1 << bits) - 1
-    return get(block, (descriptor >> DICTIONARY_SHIFT) + code)
+    return (1 << bits) - 1, position, block + 8 * (descriptor >> DICTIONARY_SHIFT)
+
+
+@inlined
+def read_word(block, row, column):
+    mask, position, dictionary = split_descriptor(block, column)
+    return get(dictionary, np.int64(get_unaligned(row + (position >> 3))) >> (position & 7) & mask)
 
 
 @inlined

@@ -1,6 +1,6 @@
-; made from 045615a1efcae3a15089732740983fd586ac37dca553982e8f6b30df953c5dc9
+; made from df79e32d23d682f4ca584367f3c0a4f2a53a5e0323f4757df2a345aedd4179cf
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+define internal fastcc void @_make_0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = add i64 %1, 88
   %5 = inttoptr i64 %4 to ptr
   %6 = load i64, ptr %5, align 8
@@ -342,7 +342,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %289 = icmp eq i64 %219, %10
   br i1 %289, label %270, label %41
 }
-define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @_saturate_1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca ptr, align 8
@@ -494,7 +494,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %131
 131:
   store i64 0, ptr %6, align 8
-  call fastcc void @0(ptr %6, i64 %1, i64 %118)
+  call fastcc void @_make_0(ptr %6, i64 %1, i64 %118)
   %132 = load i64, ptr %6, align 8
   %133 = load i64, ptr %50, align 8
   %134 = icmp eq i64 %133, 0
@@ -505,7 +505,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %138 = inttoptr i64 %137 to ptr
   %139 = load i64, ptr %138, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @7(ptr %5, i64 %1, i64 %132, i64 %139)
+  call fastcc void @_find_answers_7(ptr %5, i64 %1, i64 %132, i64 %139)
   %140 = load i64, ptr %5, align 8
   %141 = icmp eq i64 %140, 0
   br i1 %141, label %166, label %142
@@ -540,7 +540,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %161 = inttoptr i64 %160 to ptr
   %162 = load i64, ptr %161, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @7(ptr %5, i64 %1, i64 %132, i64 %162)
+  call fastcc void @_find_answers_7(ptr %5, i64 %1, i64 %132, i64 %162)
   %163 = load i64, ptr %5, align 8
   %164 = icmp eq i64 %163, 0
   br i1 %164, label %166, label %142
@@ -549,7 +549,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %166
 166:
   %167 = load i64, ptr %17, align 8
-  call fastcc void @4(ptr %7, i64 %1, i64 %70, i64 %96, i64 %113, i64 %167, i64 2147483648)
+  call fastcc void @_fire_4(ptr %7, i64 %1, i64 %70, i64 %96, i64 %113, i64 %167, i64 2147483648)
   %168 = load i64, ptr %69, align 8
   br label %175
 169:
@@ -557,10 +557,10 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %175
 171:
   store i64 0, ptr %8, align 8
-  call fastcc void @0(ptr %8, i64 %1, i64 %70)
+  call fastcc void @_make_0(ptr %8, i64 %1, i64 %70)
   %172 = load i64, ptr %8, align 8
   store i64 0, ptr %9, align 8
-  call fastcc void @3(ptr %9, i64 %1, i64 8, i64 %3, i64 0, i64 %172)
+  call fastcc void @_remember_3(ptr %9, i64 %1, i64 8, i64 %3, i64 0, i64 %172)
   %173 = load i64, ptr %9, align 8
   br label %28
 174:
@@ -602,7 +602,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %202 = icmp samesign ugt i64 %182, 1
   br i1 %202, label %180, label %80
 }
-define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @_unite_2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -728,10 +728,10 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %150
 109:
   store i64 0, ptr %6, align 8
-  call fastcc void @0(ptr %6, i64 %1, i64 %53)
+  call fastcc void @_make_0(ptr %6, i64 %1, i64 %53)
   %110 = load i64, ptr %6, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @3(ptr %7, i64 %1, i64 1, i64 %8, i64 %9, i64 %110)
+  call fastcc void @_remember_3(ptr %7, i64 %1, i64 1, i64 %8, i64 %9, i64 %110)
   %111 = load i64, ptr %7, align 8
   br label %13
 112:
@@ -778,7 +778,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 144:
   %145 = and i64 %78, 2147483647
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %1, i64 %124, i64 %145)
+  call fastcc void @_unite_2(ptr %5, i64 %1, i64 %124, i64 %145)
   %146 = load i64, ptr %5, align 8
   %147 = add nsw i64 %73, 1
   br label %83
@@ -820,7 +820,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %175 = icmp samesign ugt i64 %151, 1
   br i1 %175, label %150, label %109
 }
-define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
+define internal fastcc void @_remember_3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = add i64 %1, 72
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
@@ -930,7 +930,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %5, ptr %0, align 8
   ret void
 }
-define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @_fire_4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = alloca ptr, align 8
   %9 = alloca ptr, align 8
   %10 = alloca i64, align 8
@@ -1030,7 +1030,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %90
 90:
   %91 = phi i64 [ %89, %84 ], [ 0, %83 ], [ %13, %81 ]
-  call fastcc void @5(ptr %8, i64 %1, i64 %2, i64 %12, i64 %91, i64 %6)
+  call fastcc void @_merge_5(ptr %8, i64 %1, i64 %2, i64 %12, i64 %91, i64 %6)
   %92 = load i64, ptr %15, align 8
   %93 = add i64 %92, %17
   %94 = inttoptr i64 %93 to ptr
@@ -1105,7 +1105,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %155
 155:
   %156 = phi i64 [ %150, %148 ], [ %154, %151 ]
-  call fastcc void @5(ptr %9, i64 %1, i64 %2, i64 %145, i64 %156, i64 %6)
+  call fastcc void @_merge_5(ptr %9, i64 %1, i64 %2, i64 %145, i64 %156, i64 %6)
   %157 = icmp samesign ugt i64 %137, 1
   br i1 %157, label %135, label %23
 158:
@@ -1127,7 +1127,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %172 = add i64 %171, %170
   %173 = inttoptr i64 %172 to ptr
   %174 = load i64, ptr %173, align 8
-  call fastcc void @6(ptr %10, i64 %1, i64 %174, i64 %12)
+  call fastcc void @_apply_6(ptr %10, i64 %1, i64 %174, i64 %12)
   %175 = load i64, ptr %10, align 8
   %176 = icmp eq i64 %175, 0
   br i1 %176, label %51, label %47
@@ -1142,10 +1142,10 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %184
 184:
   %185 = phi i64 [ %179, %177 ], [ %183, %180 ]
-  call fastcc void @5(ptr %11, i64 %1, i64 %2, i64 %175, i64 %185, i64 %6)
+  call fastcc void @_merge_5(ptr %11, i64 %1, i64 %2, i64 %175, i64 %185, i64 %6)
   br label %51
 }
-define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
+define internal fastcc void @_merge_5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = alloca i64, align 8
   %8 = icmp eq i64 %4, 0
   br i1 %8, label %9, label %10
@@ -1223,7 +1223,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 66:
   %67 = and i64 %37, 2147483647
   store i64 0, ptr %7, align 8
-  call fastcc void @2(ptr %7, i64 %1, i64 %4, i64 %67)
+  call fastcc void @_unite_2(ptr %7, i64 %1, i64 %4, i64 %67)
   %68 = load i64, ptr %7, align 8
   %69 = load i64, ptr %36, align 8
   %70 = and i64 %69, 2147483647
@@ -1252,7 +1252,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %89 = icmp sgt i64 %79, 1
   br i1 %89, label %78, label %55
 }
-define internal fastcc void @6(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @_apply_6(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = ashr i64 %2, 32
   %7 = and i64 %2, -4294967296
@@ -1333,11 +1333,11 @@ define internal fastcc void @6(ptr noalias nonnull writeonly initializes((0, 8))
 67:
   %68 = phi i64 [ %55, %53 ], [ 0, %32 ]
   store i64 0, ptr %5, align 8
-  call fastcc void @3(ptr %5, i64 %1, i64 9, i64 %6, i64 %3, i64 %68)
+  call fastcc void @_remember_3(ptr %5, i64 %1, i64 9, i64 %6, i64 %3, i64 %68)
   %69 = load i64, ptr %5, align 8
   br label %30
 }
-define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @_find_answers_7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   store i64 0, ptr %5, align 8
   %6 = alloca ptr, align 8
@@ -1478,9 +1478,9 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %119 = ashr i64 %263, 32
   %120 = and i64 %263, 2147483647
   store i64 0, ptr %10, align 8
-  call fastcc void @7(ptr %10, i64 %1, i64 %210, i64 %120)
+  call fastcc void @_find_answers_7(ptr %10, i64 %1, i64 %210, i64 %120)
   %121 = load i64, ptr %10, align 8
-  call fastcc void @5(ptr %11, i64 %1, i64 %59, i64 %119, i64 %121, i64 0)
+  call fastcc void @_merge_5(ptr %11, i64 %1, i64 %59, i64 %119, i64 %121, i64 0)
   br label %143
 122:
   %123 = icmp eq i64 %174, 0
@@ -1503,16 +1503,16 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %266
 138:
   store i64 0, ptr %14, align 8
-  call fastcc void @0(ptr %14, i64 %1, i64 %125)
+  call fastcc void @_make_0(ptr %14, i64 %1, i64 %125)
   %139 = load i64, ptr %14, align 8
-  call fastcc void @5(ptr %15, i64 %1, i64 %59, i64 2, i64 %139, i64 0)
+  call fastcc void @_merge_5(ptr %15, i64 %1, i64 %59, i64 2, i64 %139, i64 0)
   br label %140
 140:
   store i64 0, ptr %16, align 8
-  call fastcc void @0(ptr %16, i64 %1, i64 %59)
+  call fastcc void @_make_0(ptr %16, i64 %1, i64 %59)
   %141 = load i64, ptr %16, align 8
   store i64 0, ptr %17, align 8
-  call fastcc void @3(ptr %17, i64 %1, i64 5, i64 %2, i64 %3, i64 %141)
+  call fastcc void @_remember_3(ptr %17, i64 %1, i64 5, i64 %2, i64 %3, i64 %141)
   %142 = load i64, ptr %17, align 8
   br label %19
 143:
@@ -1593,9 +1593,9 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %209 = ashr i64 %208, 32
   %210 = and i64 %208, 2147483647
   store i64 0, ptr %5, align 8
-  call fastcc void @7(ptr %5, i64 %1, i64 %210, i64 %146)
+  call fastcc void @_find_answers_7(ptr %5, i64 %1, i64 %210, i64 %146)
   %211 = load i64, ptr %5, align 8
-  call fastcc void @5(ptr %6, i64 %1, i64 %59, i64 1, i64 %211, i64 0)
+  call fastcc void @_merge_5(ptr %6, i64 %1, i64 %59, i64 1, i64 %211, i64 0)
   %212 = load i64, ptr %61, align 8
   %213 = add i64 %212, %84
   %214 = inttoptr i64 %213 to ptr
@@ -1636,9 +1636,9 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 245:
   %246 = phi i64 [ %226, %218 ], [ 0, %242 ]
   store i64 0, ptr %7, align 8
-  call fastcc void @7(ptr %7, i64 %1, i64 %210, i64 %246)
+  call fastcc void @_find_answers_7(ptr %7, i64 %1, i64 %210, i64 %246)
   %247 = load i64, ptr %7, align 8
-  call fastcc void @5(ptr %8, i64 %1, i64 %59, i64 %209, i64 %247, i64 0)
+  call fastcc void @_merge_5(ptr %8, i64 %1, i64 %59, i64 %209, i64 %247, i64 0)
   %248 = load i64, ptr %61, align 8
   %249 = add i64 %248, %84
   %250 = inttoptr i64 %249 to ptr
@@ -1656,7 +1656,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %261 = add i64 %260, %259
   %262 = inttoptr i64 %261 to ptr
   %263 = load i64, ptr %262, align 8
-  call fastcc void @6(ptr %9, i64 %1, i64 %263, i64 %209)
+  call fastcc void @_apply_6(ptr %9, i64 %1, i64 %263, i64 %209)
   %264 = load i64, ptr %9, align 8
   %265 = icmp eq i64 %264, 0
   br i1 %265, label %143, label %118
@@ -1743,10 +1743,10 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 338:
   %339 = phi i64 [ %319, %311 ], [ 0, %335 ]
   store i64 0, ptr %12, align 8
-  call fastcc void @8(ptr %12, i64 %1, i64 %310, i64 %339)
+  call fastcc void @_subtract_8(ptr %12, i64 %1, i64 %310, i64 %339)
   %340 = load i64, ptr %12, align 8
   store i64 0, ptr %13, align 8
-  call fastcc void @7(ptr %13, i64 %1, i64 %277, i64 %340)
+  call fastcc void @_find_answers_7(ptr %13, i64 %1, i64 %277, i64 %340)
   %341 = load i64, ptr %13, align 8
   %342 = load i64, ptr %58, align 8
   %343 = load i64, ptr %135, align 8
@@ -1773,7 +1773,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %357 = icmp samesign ugt i64 %267, 1
   br i1 %357, label %266, label %138
 }
-define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @_subtract_8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -1848,10 +1848,10 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %71
 68:
   store i64 0, ptr %6, align 8
-  call fastcc void @0(ptr %6, i64 %1, i64 %53)
+  call fastcc void @_make_0(ptr %6, i64 %1, i64 %53)
   %69 = load i64, ptr %6, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @3(ptr %7, i64 %1, i64 2, i64 %2, i64 %3, i64 %69)
+  call fastcc void @_remember_3(ptr %7, i64 %1, i64 2, i64 %2, i64 %3, i64 %69)
   %70 = load i64, ptr %7, align 8
   br label %11
 71:
@@ -1905,7 +1905,7 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 115:
   %116 = phi i64 [ %96, %88 ], [ 0, %112 ]
   store i64 0, ptr %5, align 8
-  call fastcc void @8(ptr %5, i64 %1, i64 %82, i64 %116)
+  call fastcc void @_subtract_8(ptr %5, i64 %1, i64 %82, i64 %116)
   %117 = load i64, ptr %5, align 8
   %118 = load i64, ptr %52, align 8
   %119 = load i64, ptr %65, align 8
@@ -1995,12 +1995,12 @@ define i64 @image(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br label %80
 60:
   store i64 0, ptr %6, align 8
-  call fastcc void @0(ptr %6, i64 %0, i64 %49)
+  call fastcc void @_make_0(ptr %6, i64 %0, i64 %49)
   %61 = load i64, ptr %6, align 8
   br i1 %10, label %64, label %62
 62:
   store i64 0, ptr %7, align 8
-  call fastcc void @1(ptr %7, i64 %0, i64 %1, i64 %61)
+  call fastcc void @_saturate_1(ptr %7, i64 %0, i64 %1, i64 %61)
   %63 = load i64, ptr %7, align 8
   br label %64
 64:
@@ -2018,13 +2018,13 @@ define i64 @image(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %74, label %75, label %77
 75:
   store i64 0, ptr %8, align 8
-  call fastcc void @2(ptr %8, i64 %0, i64 %65, i64 %2)
+  call fastcc void @_unite_2(ptr %8, i64 %0, i64 %65, i64 %2)
   %76 = load i64, ptr %8, align 8
   br label %77
 77:
   %78 = phi i64 [ %76, %75 ], [ %65, %67 ], [ %65, %64 ]
   store i64 0, ptr %9, align 8
-  call fastcc void @3(ptr %9, i64 %0, i64 %11, i64 %2, i64 %3, i64 %78)
+  call fastcc void @_remember_3(ptr %9, i64 %0, i64 %11, i64 %2, i64 %3, i64 %78)
   %79 = load i64, ptr %9, align 8
   br label %91
 80:
@@ -2037,7 +2037,7 @@ define i64 @image(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %87 = add i64 %85, %86
   %88 = inttoptr i64 %87 to ptr
   %89 = load i64, ptr %88, align 8
-  call fastcc void @4(ptr %5, i64 %0, i64 %49, i64 %59, i64 %89, i64 %3, i64 0)
+  call fastcc void @_fire_4(ptr %5, i64 %0, i64 %49, i64 %59, i64 %89, i64 %3, i64 0)
   %90 = icmp samesign ugt i64 %81, 1
   br i1 %90, label %80, label %60
 91:
@@ -2047,32 +2047,32 @@ define i64 @image(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
 define i64 @saturate(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @1(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @_saturate_1(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
 define i64 @find_answers(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @7(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @_find_answers_7(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
 define i64 @unite(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @2(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @_unite_2(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
 define i64 @subtract(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @8(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @_subtract_8(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
-define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @_reject_9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -2177,10 +2177,10 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %225
 91:
   store i64 0, ptr %9, align 8
-  call fastcc void @0(ptr %9, i64 %1, i64 %63)
+  call fastcc void @_make_0(ptr %9, i64 %1, i64 %63)
   %92 = load i64, ptr %9, align 8
   store i64 0, ptr %10, align 8
-  call fastcc void @3(ptr %10, i64 %1, i64 3, i64 %2, i64 %3, i64 %92)
+  call fastcc void @_remember_3(ptr %10, i64 %1, i64 3, i64 %2, i64 %3, i64 %92)
   %93 = load i64, ptr %10, align 8
   br label %14
 94:
@@ -2237,7 +2237,7 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 140:
   %141 = phi i64 [ %122, %114 ], [ 0, %137 ]
   store i64 0, ptr %5, align 8
-  call fastcc void @9(ptr %5, i64 %1, i64 %108, i64 %141)
+  call fastcc void @_reject_9(ptr %5, i64 %1, i64 %108, i64 %141)
   %142 = load i64, ptr %5, align 8
   %143 = load i64, ptr %18, align 8
   %144 = add i64 %143, %70
@@ -2279,7 +2279,7 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 176:
   %177 = phi i64 [ %157, %149 ], [ 0, %173 ]
   store i64 0, ptr %6, align 8
-  call fastcc void @9(ptr %6, i64 %1, i64 %142, i64 %177)
+  call fastcc void @_reject_9(ptr %6, i64 %1, i64 %142, i64 %177)
   %178 = load i64, ptr %6, align 8
   %179 = load i64, ptr %18, align 8
   %180 = add i64 %179, %70
@@ -2322,7 +2322,7 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %213 = add i64 %212, %209
   %214 = inttoptr i64 %213 to ptr
   %215 = load i64, ptr %214, align 8
-  call fastcc void @6(ptr %7, i64 %1, i64 %215, i64 %107)
+  call fastcc void @_apply_6(ptr %7, i64 %1, i64 %215, i64 %107)
   %216 = load i64, ptr %7, align 8
   %217 = icmp eq i64 %216, 0
   br i1 %217, label %94, label %218
@@ -2333,7 +2333,7 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %222 = load i64, ptr %221, align 8
   %223 = and i64 %222, 2147483647
   store i64 0, ptr %8, align 8
-  call fastcc void @9(ptr %8, i64 %1, i64 %204, i64 %223)
+  call fastcc void @_reject_9(ptr %8, i64 %1, i64 %204, i64 %223)
   %224 = load i64, ptr %8, align 8
   br label %94
 225:
@@ -2343,11 +2343,11 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 define i64 @reject(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @9(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @_reject_9(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
-define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @_project_10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca ptr, align 8
   %7 = alloca i64, align 8
@@ -2420,10 +2420,10 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br label %70
 67:
   store i64 0, ptr %7, align 8
-  call fastcc void @0(ptr %7, i64 %1, i64 %50)
+  call fastcc void @_make_0(ptr %7, i64 %1, i64 %50)
   %68 = load i64, ptr %7, align 8
   store i64 0, ptr %8, align 8
-  call fastcc void @3(ptr %8, i64 %1, i64 4, i64 %2, i64 %3, i64 %68)
+  call fastcc void @_remember_3(ptr %8, i64 %1, i64 4, i64 %2, i64 %3, i64 %68)
   %69 = load i64, ptr %8, align 8
   br label %10
 70:
@@ -2445,16 +2445,16 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %84 = load i64, ptr %78, align 8
   %85 = and i64 %84, 2147483647
   store i64 0, ptr %5, align 8
-  call fastcc void @10(ptr %5, i64 %1, i64 %85, i64 %66)
+  call fastcc void @_project_10(ptr %5, i64 %1, i64 %85, i64 %66)
   %86 = load i64, ptr %5, align 8
-  call fastcc void @5(ptr %6, i64 %1, i64 %50, i64 %83, i64 %86, i64 0)
+  call fastcc void @_merge_5(ptr %6, i64 %1, i64 %50, i64 %83, i64 %86, i64 0)
   %87 = icmp samesign ugt i64 %72, 1
   br i1 %87, label %70, label %67
 }
 define i64 @project(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @10(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @_project_10(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -2504,7 +2504,7 @@ define i64 @prefix(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br label %39
 39:
   store i64 0, ptr %5, align 8
-  call fastcc void @0(ptr %5, i64 %0, i64 %25)
+  call fastcc void @_make_0(ptr %5, i64 %0, i64 %25)
   %40 = load i64, ptr %5, align 8
   %41 = icmp samesign ugt i64 %17, 1
   br i1 %41, label %16, label %42

@@ -1,4 +1,4 @@
-; made from 92360025099760d3b16b937af3c76a3d7486fc80daca789ec1cbb13d7d87b0ff
+; made from 5d52c660a861166d03b97c711aa46e97c6790943b347f8223ea53c0cd4722008
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257

@@ -1,6 +1,6 @@
-; made from 929546cad5918577d6c2c09f4a5667a6b320832384a5d7b9af84ef903dd23803
+; made from aa3f108ba2c3aeb3bfcf544e3c0fb89dd653c8c858538a99d8916c6d9fb30856
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
+define internal fastcc void @convert_ids_0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = inttoptr i64 %2 to ptr
   %8 = load i64, ptr %7, align 8
   %9 = add i64 %8, 32
@@ -3572,7 +3572,7 @@ define i64 @convert_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6)
   %28 = mul i64 %14, %18
   %29 = add nsw i64 %28, %12
   store i8 0, ptr %8, align 1
-  call fastcc void @0(ptr %8, i64 %0, i64 %1, i64 %2, i64 %29, i64 %11)
+  call fastcc void @convert_ids_0(ptr %8, i64 %0, i64 %1, i64 %2, i64 %29, i64 %11)
   %30 = load i8, ptr %8, align 1
   %31 = icmp eq i8 %30, 0
   br i1 %31, label %32, label %20
@@ -3640,7 +3640,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   br label %55
 55:
   store i8 0, ptr %7, align 1
-  call fastcc void @0(ptr %7, i64 %11, i64 %14, i64 3, i64 %18, i64 %17)
+  call fastcc void @convert_ids_0(ptr %7, i64 %11, i64 %14, i64 3, i64 %18, i64 %17)
   %56 = load i8, ptr %7, align 1
   %57 = icmp eq i8 %56, 0
   %58 = icmp eq i64 %18, 0
@@ -3657,7 +3657,7 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
 67:
   %68 = load i64, ptr %16, align 8
   %69 = mul nsw i64 %68, %65
-  call fastcc void @0(ptr %8, i64 %11, i64 %14, i64 2, i64 %1, i64 %69)
+  call fastcc void @convert_ids_0(ptr %8, i64 %11, i64 %14, i64 2, i64 %1, i64 %69)
   br label %70
 70:
   %71 = phi i64 [ 0, %55 ], [ %65, %67 ], [ %65, %60 ]
@@ -3722,7 +3722,7 @@ define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br label %52
 52:
   store i8 0, ptr %5, align 1
-  call fastcc void @0(ptr %5, i64 %8, i64 %11, i64 3, i64 %15, i64 %14)
+  call fastcc void @convert_ids_0(ptr %5, i64 %8, i64 %11, i64 3, i64 %15, i64 %14)
   %53 = load i8, ptr %5, align 1
   %54 = icmp eq i8 %53, 0
   %55 = icmp eq i64 %15, 0

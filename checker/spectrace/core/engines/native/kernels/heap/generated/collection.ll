@@ -1,4 +1,4 @@
-; made from a4bee3f47feb5dab8a5ca2a11b8cca7a5b331bc6dda3391fca38bbb9455fc9f9
+; made from 62a0d0e8f84306df294c1b2e1da93da271def3548a76b68436a1e32691cbd530
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @mark(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5) nounwind {
   %7 = icmp sgt i64 %3, 0

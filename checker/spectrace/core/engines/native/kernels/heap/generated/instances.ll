@@ -1,4 +1,4 @@
-; made from 746a6a94a5ec2635273496014ac6eeee725716880a78e5f5d8b932bf168101fa
+; made from d59c4a074116127b2084bfdc34467f1a93d702bb5378f90a1b3a552b7fa12b71
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 declare i64 @llvm.cttz.i64(i64, i1 immarg)

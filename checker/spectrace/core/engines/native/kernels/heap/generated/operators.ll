@@ -1,9 +1,9 @@
-; made from bc476d61b4b127b7ce765af637a3928e6504a244bbe473e9a2b4ab6e71f9f7b2
+; made from 836cfe8000501ba9fc1186abaa739c4a2240c07373da42d7a183377628d21242
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
 @1 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @2 = private constant [7 x i64] [i64 5, i64 2, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
-define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @find_position_0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = add i64 %1, 32
   %7 = inttoptr i64 %6 to ptr
@@ -50,7 +50,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %41 = inttoptr i64 %40 to ptr
   %42 = load i64, ptr %41, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @4(ptr %5, i64 %1, i64 %11, i64 %15, i64 %3)
+  call fastcc void @count_smaller_1(ptr %5, i64 %1, i64 %11, i64 %15, i64 %3)
   %43 = load i64, ptr %5, align 8
   store i64 %42, ptr %41, align 8
   %44 = icmp slt i64 %43, %15
@@ -72,7 +72,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %37
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
-define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @count_smaller_1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = icmp eq i64 %3, 0
   br i1 %6, label %653, label %7
 7:
@@ -904,7 +904,7 @@ define i64 @search(i64 %0, i64 %1, i64 %2) nounwind {
   %38 = inttoptr i64 %37 to ptr
   %39 = load i64, ptr %38, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @4(ptr %4, i64 %0, i64 %10, i64 %14, i64 %2)
+  call fastcc void @count_smaller_1(ptr %4, i64 %0, i64 %10, i64 %14, i64 %2)
   %40 = load i64, ptr %4, align 8
   store i64 %39, ptr %38, align 8
   %41 = icmp slt i64 %40, %14
@@ -2328,7 +2328,7 @@ define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
   %943 = load i64, ptr %6, align 8
   %944 = add i64 %7, 8
   %945 = add i64 %944, %943
-  call fastcc void @4(ptr %4, i64 %0, i64 %945, i64 %284, i64 %2)
+  call fastcc void @count_smaller_1(ptr %4, i64 %0, i64 %945, i64 %284, i64 %2)
   br label %946
 946:
   %947 = add i64 %0, 40
@@ -2720,7 +2720,7 @@ define i64 @close_blocks(i64 %0) nounwind {
 38:
   ret i64 %13
 }
-define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @intern_set_2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 48
@@ -2731,893 +2731,1273 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %12 = add i64 %1, 40
   %13 = inttoptr i64 %12 to ptr
   %14 = load i64, ptr %13, align 8
-  %15 = icmp sgt i64 %11, 0
-  br i1 %15, label %16, label %703
+  %15 = icmp sgt i64 %11, 128
+  br i1 %15, label %16, label %325
 16:
-  %17 = add i64 %1, 32
-  %18 = inttoptr i64 %17 to ptr
-  %19 = add nsw i64 %1, 35652096
+  %17 = add i64 %2, -4
+  %18 = add i64 %1, 32
+  %19 = inttoptr i64 %18 to ptr
   br label %20
 20:
-  %21 = phi i64 [ 0, %16 ], [ %22, %663 ]
-  %22 = add nuw nsw i64 %21, 1
-  %23 = shl i64 %21, 2
-  %24 = add i64 %23, %2
-  %25 = inttoptr i64 %24 to ptr
-  %26 = load i32, ptr %25, align 4
-  %27 = zext i32 %26 to i64
-  %28 = urem i64 %21, 12
-  %29 = sub nuw nsw i64 %21, %28
-  %30 = icmp eq i64 %28, 0
-  br i1 %30, label %663, label %31
+  %21 = phi i64 [ %14, %16 ], [ %316, %315 ]
+  %22 = phi i64 [ 1, %16 ], [ %317, %315 ]
+  %23 = shl i64 %22, 2
+  %24 = add i64 %17, %23
+  %25 = add i64 %23, %2
+  %26 = inttoptr i64 %25 to ptr
+  %27 = load i32, ptr %26, align 4
+  %28 = inttoptr i64 %24 to ptr
+  %29 = load i32, ptr %28, align 4
+  %30 = icmp eq i32 %27, %29
+  br i1 %30, label %315, label %31
 31:
-  %32 = phi i64 [ %33, %657 ], [ %21, %20 ]
-  %33 = add nsw i64 %32, -1
-  %34 = shl i64 %33, 2
-  %35 = add i64 %34, %2
-  %36 = inttoptr i64 %35 to ptr
-  %37 = load i32, ptr %36, align 4
-  %38 = zext i32 %37 to i64
-  %39 = or i64 %38, %27
-  %40 = and i64 %39, 3
-  %41 = icmp eq i64 %40, 0
-  br i1 %41, label %329, label %42
-42:
-  %43 = icmp eq i32 %26, %37
-  br i1 %43, label %663, label %44
-44:
-  %45 = phi i64 [ %265, %260 ], [ %38, %42 ]
-  %46 = phi i64 [ %268, %260 ], [ %27, %42 ]
-  %47 = and i64 %46, 1
-  %48 = and i64 %47, %45
-  %49 = icmp eq i64 %48, 0
-  br i1 %49, label %56, label %50
-50:
-  %51 = shl nuw i64 %46, 32
-  %52 = ashr i64 %51, 33
-  %53 = shl nuw i64 %45, 32
-  %54 = ashr i64 %53, 33
-  %55 = sub nsw i64 %52, %54
-  br label %654
-56:
-  %57 = icmp ne i64 %47, 0
-  %58 = and i64 %46, 255
-  %59 = icmp eq i64 %58, 10
-  %60 = or i1 %57, %59
-  %61 = and i64 %46, 2
-  %62 = icmp eq i64 %61, 0
-  %63 = and i64 %46, 4
-  %64 = select i1 %62, i64 %63, i64 %58
-  %65 = select i1 %60, i64 1, i64 %64
-  %66 = and i64 %45, 1
-  %67 = icmp ne i64 %66, 0
-  %68 = and i64 %45, 255
-  %69 = icmp eq i64 %68, 10
-  %70 = or i1 %67, %69
-  %71 = and i64 %45, 2
-  %72 = icmp eq i64 %71, 0
-  %73 = and i64 %45, 4
-  %74 = select i1 %72, i64 %73, i64 %68
-  %75 = select i1 %70, i64 1, i64 %74
-  %76 = icmp ne i64 %65, %75
-  %77 = icmp eq i64 %65, 1
-  %78 = or i1 %77, %76
-  br i1 %78, label %79, label %127
-79:
-  %80 = icmp eq i64 %65, %75
-  %81 = icmp eq i64 %65, 14
-  %82 = or i1 %81, %80
-  %83 = icmp eq i64 %75, 14
-  %84 = or i1 %83, %82
-  br i1 %84, label %88, label %85
-85:
-  %86 = load i64, ptr %13, align 8
-  %87 = or i64 %86, 1
-  store i64 %87, ptr %13, align 8
-  br label %88
-88:
-  br i1 %77, label %94, label %89
+  %32 = phi i64 [ %219, %249 ], [ %21, %20 ]
+  %33 = phi i32 [ %255, %249 ], [ %29, %20 ]
+  %34 = phi i32 [ %253, %249 ], [ %27, %20 ]
+  %35 = zext i32 %34 to i64
+  %36 = zext i32 %33 to i64
+  %37 = and i64 %35, 1
+  %38 = and i64 %37, %36
+  %39 = icmp eq i64 %38, 0
+  br i1 %39, label %45, label %40
+40:
+  %41 = ashr i32 %33, 1
+  %42 = ashr i32 %34, 1
+  %43 = sub nsw i32 %41, %42
+  %44 = sext i32 %43 to i64
+  br label %319
+45:
+  %46 = and i64 %36, 1
+  %47 = icmp ne i64 %46, 0
+  %48 = and i64 %36, 255
+  %49 = icmp eq i64 %48, 10
+  %50 = or i1 %47, %49
+  %51 = and i64 %36, 2
+  %52 = icmp eq i64 %51, 0
+  %53 = and i64 %36, 4
+  %54 = select i1 %52, i64 %53, i64 %48
+  %55 = select i1 %50, i64 1, i64 %54
+  %56 = icmp ne i64 %37, 0
+  %57 = and i64 %35, 255
+  %58 = icmp eq i64 %57, 10
+  %59 = or i1 %56, %58
+  %60 = and i64 %35, 2
+  %61 = icmp eq i64 %60, 0
+  %62 = and i64 %35, 4
+  %63 = select i1 %61, i64 %62, i64 %57
+  %64 = select i1 %59, i64 1, i64 %63
+  %65 = icmp ne i64 %55, %64
+  %66 = icmp eq i64 %55, 1
+  %67 = or i1 %66, %65
+  br i1 %67, label %68, label %115
+68:
+  %69 = icmp eq i64 %55, %64
+  %70 = icmp eq i64 %55, 14
+  %71 = or i1 %70, %69
+  %72 = icmp eq i64 %64, 14
+  %73 = or i1 %72, %71
+  br i1 %73, label %76, label %74
+74:
+  %75 = or i64 %32, 1
+  store i64 %75, ptr %13, align 8
+  br label %76
+76:
+  %77 = phi i64 [ %75, %74 ], [ %32, %68 ]
+  br i1 %66, label %83, label %78
+78:
+  %79 = icmp samesign ult i64 %55, 7
+  br i1 %79, label %80, label %83
+80:
+  %81 = getelementptr inbounds nuw i64, ptr @1, i64 %55
+  %82 = load i64, ptr %81, align 8
+  br label %83
+83:
+  %84 = phi i64 [ %82, %80 ], [ 2, %76 ], [ 0, %78 ]
+  %85 = icmp eq i64 %64, 1
+  br i1 %85, label %262, label %257
+86:
+  br i1 %66, label %92, label %87
+87:
+  %88 = icmp samesign ult i64 %55, 7
+  br i1 %88, label %89, label %92
 89:
-  %90 = icmp samesign ult i64 %65, 7
-  br i1 %90, label %91, label %94
-91:
-  %92 = getelementptr inbounds nuw i64, ptr @1, i64 %65
-  %93 = load i64, ptr %92, align 8
-  br label %94
+  %90 = getelementptr inbounds nuw i64, ptr @1, i64 %55
+  %91 = load i64, ptr %90, align 8
+  br label %92
+92:
+  %93 = phi i64 [ %91, %89 ], [ 2, %86 ], [ 0, %87 ]
+  br i1 %85, label %270, label %265
 94:
-  %95 = phi i64 [ %93, %91 ], [ 2, %88 ], [ 0, %89 ]
-  %96 = icmp eq i64 %75, 1
-  br i1 %96, label %275, label %270
+  br i1 %66, label %111, label %115
+95:
+  %96 = ashr i32 %33, 1
+  br label %112
 97:
-  br i1 %77, label %103, label %98
-98:
-  %99 = icmp samesign ult i64 %65, 7
-  br i1 %99, label %100, label %103
-100:
-  %101 = getelementptr inbounds nuw i64, ptr @1, i64 %65
-  %102 = load i64, ptr %101, align 8
-  br label %103
-103:
-  %104 = phi i64 [ %102, %100 ], [ 2, %97 ], [ 0, %98 ]
-  br i1 %96, label %283, label %278
-105:
-  br i1 %77, label %124, label %127
-106:
-  %107 = shl nuw i64 %46, 32
-  %108 = ashr i64 %107, 33
-  br label %125
-109:
-  %110 = load i64, ptr %18, align 8
-  %111 = add i64 %110, 200
-  %112 = inttoptr i64 %111 to ptr
-  %113 = load i64, ptr %112, align 8
-  %114 = lshr i64 %46, 8
-  %115 = xor i64 %114, -1
-  %116 = shl nsw i64 %115, 3
-  %117 = add i64 %113, %116
-  %118 = inttoptr i64 %117 to ptr
-  %119 = load i64, ptr %118, align 8
-  %120 = add nsw i64 %119, 40
-  %121 = inttoptr i64 %120 to ptr
-  %122 = load i32, ptr %121, align 4
-  %123 = sext i32 %122 to i64
-  br label %125
-124:
-  br i1 %57, label %106, label %109
+  %98 = load i64, ptr %19, align 8
+  %99 = add i64 %98, 200
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load i64, ptr %100, align 8
+  %102 = lshr i64 %36, 8
+  %103 = xor i64 %102, -1
+  %104 = shl nsw i64 %103, 3
+  %105 = add i64 %101, %104
+  %106 = inttoptr i64 %105 to ptr
+  %107 = load i64, ptr %106, align 8
+  %108 = add nsw i64 %107, 40
+  %109 = inttoptr i64 %108 to ptr
+  %110 = load i32, ptr %109, align 4
+  br label %112
+111:
+  br i1 %47, label %95, label %97
+112:
+  %113 = phi i32 [ %96, %95 ], [ %110, %97 ]
+  %114 = sext i32 %113 to i64
+  br i1 %56, label %273, label %275
+115:
+  %116 = phi i64 [ %77, %94 ], [ %32, %45 ]
+  br i1 %52, label %119, label %117
+117:
+  %118 = sub nsw i64 %36, %35
+  br label %319
+119:
+  %120 = icmp eq i64 %55, 4
+  %121 = load i64, ptr %19, align 8
+  %122 = shl nuw nsw i64 %36, 1
+  br i1 %120, label %125, label %123
+123:
+  %124 = shl nuw nsw i64 %35, 1
+  br label %218
 125:
-  %126 = phi i64 [ %108, %106 ], [ %123, %109 ]
-  br i1 %67, label %286, label %289
-127:
-  br i1 %62, label %130, label %128
-128:
-  %129 = sub nsw i64 %46, %45
-  br label %654
-130:
-  %131 = icmp eq i64 %65, 4
-  %132 = load i64, ptr %18, align 8
-  %133 = shl nuw nsw i64 %46, 1
-  br i1 %131, label %136, label %134
-134:
-  %135 = shl nuw nsw i64 %45, 1
-  br label %230
-136:
-  %137 = add i64 %132, 4
-  %138 = add i64 %137, %133
-  %139 = inttoptr i64 %138 to ptr
-  %140 = load i32, ptr %139, align 4
-  %141 = shl nuw nsw i64 %45, 1
-  %142 = add i64 %137, %141
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load i32, ptr %143, align 4
-  %145 = icmp eq i32 %140, %144
-  br i1 %145, label %230, label %146
-146:
-  %147 = add nsw i64 %132, %133
-  %148 = add i64 %147, 4
-  %149 = inttoptr i64 %148 to ptr
-  %150 = load i32, ptr %149, align 4
-  %151 = zext i32 %150 to i64
-  %152 = shl nuw nsw i64 %151, 1
-  %153 = add nsw i64 %152, %132
-  %154 = add i64 %153, 4
-  %155 = inttoptr i64 %154 to ptr
-  %156 = load i32, ptr %155, align 4
-  %157 = add nsw i64 %132, %141
-  %158 = add i64 %157, 4
-  %159 = inttoptr i64 %158 to ptr
-  %160 = load i32, ptr %159, align 4
-  %161 = zext i32 %160 to i64
-  %162 = shl nuw nsw i64 %161, 1
-  %163 = add nsw i64 %162, %132
-  %164 = add i64 %163, 4
-  %165 = inttoptr i64 %164 to ptr
-  %166 = load i32, ptr %165, align 4
-  %167 = icmp eq i32 %166, 6
-  %168 = icmp eq i32 %156, 6
-  %169 = and i1 %168, %167
-  br i1 %169, label %230, label %170
-170:
-  %171 = inttoptr i64 %163 to ptr
-  %172 = load i32, ptr %171, align 4
+  %126 = add i64 %121, 4
+  %127 = add i64 %126, %122
+  %128 = inttoptr i64 %127 to ptr
+  %129 = load i32, ptr %128, align 4
+  %130 = shl nuw nsw i64 %35, 1
+  %131 = add i64 %126, %130
+  %132 = inttoptr i64 %131 to ptr
+  %133 = load i32, ptr %132, align 4
+  %134 = icmp eq i32 %129, %133
+  br i1 %134, label %218, label %135
+135:
+  %136 = add nsw i64 %121, %122
+  %137 = add i64 %136, 4
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i32, ptr %138, align 4
+  %140 = zext i32 %139 to i64
+  %141 = shl nuw nsw i64 %140, 1
+  %142 = add nsw i64 %141, %121
+  %143 = add i64 %142, 4
+  %144 = inttoptr i64 %143 to ptr
+  %145 = load i32, ptr %144, align 4
+  %146 = add nsw i64 %121, %130
+  %147 = add i64 %146, 4
+  %148 = inttoptr i64 %147 to ptr
+  %149 = load i32, ptr %148, align 4
+  %150 = zext i32 %149 to i64
+  %151 = shl nuw nsw i64 %150, 1
+  %152 = add nsw i64 %151, %121
+  %153 = add i64 %152, 4
+  %154 = inttoptr i64 %153 to ptr
+  %155 = load i32, ptr %154, align 4
+  %156 = icmp eq i32 %155, 6
+  %157 = icmp eq i32 %145, 6
+  %158 = and i1 %157, %156
+  br i1 %158, label %218, label %159
+159:
+  %160 = inttoptr i64 %152 to ptr
+  %161 = load i32, ptr %160, align 4
+  %162 = icmp ult i32 %161, 2
+  br i1 %162, label %187, label %163
+163:
+  %164 = and i64 %36, 5
+  %165 = icmp eq i64 %164, 4
+  br i1 %165, label %166, label %180
+166:
+  %167 = inttoptr i64 %136 to ptr
+  %168 = load i32, ptr %167, align 4
+  %169 = and i32 %168, 1
+  %170 = icmp eq i32 %169, 0
+  br i1 %170, label %180, label %171
+171:
+  %172 = xor i32 %168, %161
   %173 = icmp ult i32 %172, 2
-  br i1 %173, label %198, label %174
+  br i1 %173, label %174, label %187
 174:
-  %175 = and i64 %46, 5
-  %176 = icmp eq i64 %175, 4
-  br i1 %176, label %177, label %191
-177:
-  %178 = inttoptr i64 %147 to ptr
-  %179 = load i32, ptr %178, align 4
-  %180 = and i32 %179, 1
-  %181 = icmp eq i32 %180, 0
-  br i1 %181, label %191, label %182
-182:
-  %183 = xor i32 %179, %172
-  %184 = icmp ult i32 %183, 2
-  br i1 %184, label %185, label %198
-185:
-  %186 = add nsw i64 %163, 8
-  %187 = inttoptr i64 %186 to ptr
-  %188 = load i32, ptr %187, align 4
-  %189 = and i32 %188, 1
-  %190 = icmp eq i32 %189, 0
-  br i1 %190, label %226, label %198
+  %175 = add nsw i64 %152, 8
+  %176 = inttoptr i64 %175 to ptr
+  %177 = load i32, ptr %176, align 4
+  %178 = and i32 %177, 1
+  %179 = icmp eq i32 %178, 0
+  br i1 %179, label %215, label %187
+180:
+  %181 = add nsw i64 %142, 8
+  %182 = inttoptr i64 %181 to ptr
+  %183 = load i32, ptr %182, align 4
+  %184 = and i32 %183, 255
+  %185 = icmp ne i32 %184, 6
+  %186 = or i1 %156, %185
+  br i1 %186, label %187, label %215
+187:
+  %188 = inttoptr i64 %142 to ptr
+  %189 = load i32, ptr %188, align 4
+  %190 = icmp ult i32 %189, 2
+  br i1 %190, label %218, label %191
 191:
-  %192 = add nsw i64 %153, 8
-  %193 = inttoptr i64 %192 to ptr
-  %194 = load i32, ptr %193, align 4
-  %195 = and i32 %194, 255
-  %196 = icmp ne i32 %195, 6
-  %197 = or i1 %167, %196
-  br i1 %197, label %198, label %226
-198:
-  %199 = inttoptr i64 %153 to ptr
-  %200 = load i32, ptr %199, align 4
+  %192 = and i64 %35, 7
+  %193 = icmp eq i64 %192, 4
+  br i1 %193, label %194, label %208
+194:
+  %195 = inttoptr i64 %146 to ptr
+  %196 = load i32, ptr %195, align 4
+  %197 = and i32 %196, 1
+  %198 = icmp eq i32 %197, 0
+  br i1 %198, label %208, label %199
+199:
+  %200 = xor i32 %196, %189
   %201 = icmp ult i32 %200, 2
-  br i1 %201, label %230, label %202
+  br i1 %201, label %202, label %218
 202:
-  %203 = and i64 %45, 7
-  %204 = icmp eq i64 %203, 4
-  br i1 %204, label %205, label %219
-205:
-  %206 = inttoptr i64 %157 to ptr
-  %207 = load i32, ptr %206, align 4
-  %208 = and i32 %207, 1
-  %209 = icmp eq i32 %208, 0
-  br i1 %209, label %219, label %210
-210:
-  %211 = xor i32 %207, %200
-  %212 = icmp ult i32 %211, 2
-  br i1 %212, label %213, label %230
-213:
-  %214 = add nsw i64 %153, 8
-  %215 = inttoptr i64 %214 to ptr
-  %216 = load i32, ptr %215, align 4
-  %217 = and i32 %216, 1
-  %218 = icmp eq i32 %217, 0
-  br i1 %218, label %226, label %230
-219:
-  %220 = add nsw i64 %163, 8
-  %221 = inttoptr i64 %220 to ptr
-  %222 = load i32, ptr %221, align 4
-  %223 = and i32 %222, 255
-  %224 = icmp ne i32 %223, 6
-  %225 = or i1 %168, %224
-  br i1 %225, label %230, label %226
-226:
-  %227 = load i64, ptr %13, align 8
-  %228 = or i64 %227, 1
-  store i64 %228, ptr %13, align 8
-  %229 = load i64, ptr %18, align 8
-  br label %230
-230:
-  %231 = phi i64 [ %135, %134 ], [ %141, %219 ], [ %141, %198 ], [ %141, %210 ], [ %141, %146 ], [ %141, %213 ], [ %141, %226 ], [ %141, %136 ]
-  %232 = phi i64 [ %132, %134 ], [ %132, %219 ], [ %132, %198 ], [ %132, %210 ], [ %132, %146 ], [ %132, %213 ], [ %229, %226 ], [ %132, %136 ]
-  %233 = phi i1 [ false, %134 ], [ true, %219 ], [ true, %198 ], [ true, %210 ], [ true, %146 ], [ true, %213 ], [ true, %226 ], [ false, %136 ]
-  %234 = add nsw i64 %232, %133
-  %235 = inttoptr i64 %234 to ptr
-  %236 = load i32, ptr %235, align 4
-  %237 = lshr i32 %236, 1
-  %238 = zext nneg i32 %237 to i64
-  %239 = add nsw i64 %232, %231
-  %240 = inttoptr i64 %239 to ptr
-  %241 = load i32, ptr %240, align 4
-  %242 = lshr i32 %241, 1
-  %243 = icmp eq i32 %237, %242
-  br i1 %243, label %247, label %244
-244:
-  %245 = zext nneg i32 %242 to i64
-  %246 = sub nsw i64 %238, %245
-  br label %654
-247:
-  br i1 %233, label %248, label %251
-248:
-  %249 = add i64 %234, 4
-  %250 = add i64 %239, 4
-  br label %260
-251:
-  %252 = add nsw i64 %234, 8
-  %253 = add nsw i64 %239, 8
-  br label %307
-254:
-  %255 = sub nsw i64 %46, %45
-  br label %654
-256:
-  %257 = shl i64 %327, 2
-  %258 = add i64 %257, %252
-  %259 = add i64 %257, %253
-  br label %260
-260:
-  %261 = phi i64 [ %249, %248 ], [ %258, %256 ]
-  %262 = phi i64 [ %250, %248 ], [ %259, %256 ]
-  %263 = inttoptr i64 %262 to ptr
-  %264 = load i32, ptr %263, align 4
-  %265 = zext i32 %264 to i64
-  %266 = inttoptr i64 %261 to ptr
-  %267 = load i32, ptr %266, align 4
-  %268 = zext i32 %267 to i64
-  %269 = icmp eq i32 %267, %264
-  br i1 %269, label %663, label %44
+  %203 = add nsw i64 %142, 8
+  %204 = inttoptr i64 %203 to ptr
+  %205 = load i32, ptr %204, align 4
+  %206 = and i32 %205, 1
+  %207 = icmp eq i32 %206, 0
+  br i1 %207, label %215, label %218
+208:
+  %209 = add nsw i64 %152, 8
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load i32, ptr %210, align 4
+  %212 = and i32 %211, 255
+  %213 = icmp ne i32 %212, 6
+  %214 = or i1 %157, %213
+  br i1 %214, label %218, label %215
+215:
+  %216 = or i64 %116, 1
+  store i64 %216, ptr %13, align 8
+  %217 = load i64, ptr %19, align 8
+  br label %218
+218:
+  %219 = phi i64 [ %116, %123 ], [ %116, %208 ], [ %116, %187 ], [ %116, %199 ], [ %116, %135 ], [ %116, %202 ], [ %216, %215 ], [ %116, %125 ]
+  %220 = phi i64 [ %124, %123 ], [ %130, %208 ], [ %130, %187 ], [ %130, %199 ], [ %130, %135 ], [ %130, %202 ], [ %130, %215 ], [ %130, %125 ]
+  %221 = phi i64 [ %121, %123 ], [ %121, %208 ], [ %121, %187 ], [ %121, %199 ], [ %121, %135 ], [ %121, %202 ], [ %217, %215 ], [ %121, %125 ]
+  %222 = phi i1 [ false, %123 ], [ true, %208 ], [ true, %187 ], [ true, %199 ], [ true, %135 ], [ true, %202 ], [ true, %215 ], [ false, %125 ]
+  %223 = add nsw i64 %221, %122
+  %224 = inttoptr i64 %223 to ptr
+  %225 = load i32, ptr %224, align 4
+  %226 = lshr i32 %225, 1
+  %227 = zext nneg i32 %226 to i64
+  %228 = add nsw i64 %221, %220
+  %229 = inttoptr i64 %228 to ptr
+  %230 = load i32, ptr %229, align 4
+  %231 = lshr i32 %230, 1
+  %232 = icmp eq i32 %226, %231
+  br i1 %232, label %236, label %233
+233:
+  %234 = zext nneg i32 %231 to i64
+  %235 = sub nsw i64 %227, %234
+  br label %319
+236:
+  br i1 %222, label %237, label %240
+237:
+  %238 = add i64 %223, 4
+  %239 = add i64 %228, 4
+  br label %249
+240:
+  %241 = add nsw i64 %223, 8
+  %242 = add nsw i64 %228, 8
+  br label %293
+243:
+  %244 = sub nsw i64 %36, %35
+  br label %319
+245:
+  %246 = shl i64 %313, 2
+  %247 = add i64 %246, %241
+  %248 = add i64 %246, %242
+  br label %249
+249:
+  %250 = phi i64 [ %238, %237 ], [ %247, %245 ]
+  %251 = phi i64 [ %239, %237 ], [ %248, %245 ]
+  %252 = inttoptr i64 %251 to ptr
+  %253 = load i32, ptr %252, align 4
+  %254 = inttoptr i64 %250 to ptr
+  %255 = load i32, ptr %254, align 4
+  %256 = icmp eq i32 %253, %255
+  br i1 %256, label %315, label %31
+257:
+  %258 = icmp samesign ult i64 %64, 7
+  br i1 %258, label %259, label %262
+259:
+  %260 = getelementptr inbounds nuw i64, ptr @1, i64 %64
+  %261 = load i64, ptr %260, align 8
+  br label %262
+262:
+  %263 = phi i64 [ %261, %259 ], [ 2, %83 ], [ 0, %257 ]
+  %264 = icmp eq i64 %84, %263
+  br i1 %264, label %94, label %86
+265:
+  %266 = icmp samesign ult i64 %64, 7
+  br i1 %266, label %267, label %270
+267:
+  %268 = getelementptr inbounds nuw i64, ptr @0, i64 %64
+  %269 = load i64, ptr %268, align 8
+  br label %270
 270:
-  %271 = icmp samesign ult i64 %75, 7
-  br i1 %271, label %272, label %275
-272:
-  %273 = getelementptr inbounds nuw i64, ptr @1, i64 %75
-  %274 = load i64, ptr %273, align 8
-  br label %275
+  %271 = phi i64 [ %269, %267 ], [ -2, %92 ], [ 0, %265 ]
+  %272 = add nsw i64 %271, %93
+  br label %319
+273:
+  %274 = ashr i32 %34, 1
+  br label %289
 275:
-  %276 = phi i64 [ %274, %272 ], [ 2, %94 ], [ 0, %270 ]
-  %277 = icmp eq i64 %95, %276
-  br i1 %277, label %105, label %97
-278:
-  %279 = icmp samesign ult i64 %75, 7
-  br i1 %279, label %280, label %283
-280:
-  %281 = getelementptr inbounds nuw i64, ptr @0, i64 %75
-  %282 = load i64, ptr %281, align 8
-  br label %283
-283:
-  %284 = phi i64 [ %282, %280 ], [ -2, %103 ], [ 0, %278 ]
-  %285 = add nsw i64 %284, %104
-  br label %654
-286:
-  %287 = shl nuw i64 %45, 32
-  %288 = ashr i64 %287, 33
-  br label %304
+  %276 = load i64, ptr %19, align 8
+  %277 = add i64 %276, 200
+  %278 = inttoptr i64 %277 to ptr
+  %279 = load i64, ptr %278, align 8
+  %280 = lshr i64 %35, 8
+  %281 = xor i64 %280, -1
+  %282 = shl nsw i64 %281, 3
+  %283 = add i64 %279, %282
+  %284 = inttoptr i64 %283 to ptr
+  %285 = load i64, ptr %284, align 8
+  %286 = add nsw i64 %285, 40
+  %287 = inttoptr i64 %286 to ptr
+  %288 = load i32, ptr %287, align 4
+  br label %289
 289:
-  %290 = load i64, ptr %18, align 8
-  %291 = add i64 %290, 200
-  %292 = inttoptr i64 %291 to ptr
-  %293 = load i64, ptr %292, align 8
-  %294 = lshr i64 %45, 8
-  %295 = xor i64 %294, -1
-  %296 = shl nsw i64 %295, 3
-  %297 = add i64 %293, %296
-  %298 = inttoptr i64 %297 to ptr
-  %299 = load i64, ptr %298, align 8
-  %300 = add nsw i64 %299, 40
-  %301 = inttoptr i64 %300 to ptr
-  %302 = load i32, ptr %301, align 4
-  %303 = sext i32 %302 to i64
-  br label %304
-304:
-  %305 = phi i64 [ %288, %286 ], [ %303, %289 ]
-  %306 = sub nsw i64 %126, %305
-  br label %654
-307:
-  %308 = phi i64 [ 0, %251 ], [ %324, %323 ]
-  %309 = shl nsw i64 %308, 2
-  %310 = add nsw i64 %309, %252
-  %311 = add nsw i64 %309, %253
-  %312 = inttoptr i64 %310 to ptr
-  %313 = load <8 x i32>, ptr %312, align 4
-  %314 = inttoptr i64 %311 to ptr
-  %315 = load <8 x i32>, ptr %314, align 4
-  %316 = icmp ne <8 x i32> %313, %315
-  %317 = bitcast <8 x i1> %316 to i8
-  %318 = icmp eq i8 %317, 0
-  br i1 %318, label %323, label %319
+  %290 = phi i32 [ %274, %273 ], [ %288, %275 ]
+  %291 = sext i32 %290 to i64
+  %292 = sub nsw i64 %114, %291
+  br label %319
+293:
+  %294 = phi i64 [ 0, %240 ], [ %310, %309 ]
+  %295 = shl nsw i64 %294, 2
+  %296 = add nsw i64 %295, %241
+  %297 = add nsw i64 %295, %242
+  %298 = inttoptr i64 %296 to ptr
+  %299 = load <8 x i32>, ptr %298, align 4
+  %300 = inttoptr i64 %297 to ptr
+  %301 = load <8 x i32>, ptr %300, align 4
+  %302 = icmp ne <8 x i32> %299, %301
+  %303 = bitcast <8 x i1> %302 to i8
+  %304 = icmp eq i8 %303, 0
+  br i1 %304, label %309, label %305
+305:
+  %306 = tail call i8 @llvm.cttz.i8(i8 %303, i1 true)
+  %307 = zext nneg i8 %306 to i64
+  %308 = or disjoint i64 %294, %307
+  br label %312
+309:
+  %310 = add nuw nsw i64 %294, 8
+  %311 = icmp samesign ult i64 %310, %227
+  br i1 %311, label %293, label %312
+312:
+  %313 = phi i64 [ %308, %305 ], [ %310, %309 ]
+  %314 = icmp slt i64 %313, %227
+  br i1 %314, label %245, label %243
+315:
+  %316 = phi i64 [ %21, %20 ], [ %320, %319 ], [ %219, %249 ]
+  %317 = add nuw nsw i64 %22, 1
+  %318 = icmp eq i64 %317, %11
+  br i1 %318, label %1016, label %20
 319:
-  %320 = tail call i8 @llvm.cttz.i8(i8 %317, i1 true)
-  %321 = zext nneg i8 %320 to i64
-  %322 = or disjoint i64 %308, %321
-  br label %326
+  %320 = phi i64 [ %32, %40 ], [ %77, %270 ], [ %77, %289 ], [ %116, %117 ], [ %219, %233 ], [ %219, %243 ]
+  %321 = phi i64 [ %44, %40 ], [ %272, %270 ], [ %292, %289 ], [ %118, %117 ], [ %235, %233 ], [ %244, %243 ]
+  %322 = icmp slt i64 %321, 1
+  br i1 %322, label %315, label %323
 323:
-  %324 = add nuw nsw i64 %308, 8
-  %325 = icmp samesign ult i64 %324, %238
-  br i1 %325, label %307, label %326
-326:
-  %327 = phi i64 [ %322, %319 ], [ %324, %323 ]
-  %328 = icmp slt i64 %327, %238
-  br i1 %328, label %256, label %254
-329:
-  %330 = shl nuw i64 %38, 32
-  %331 = or disjoint i64 %330, %27
-  %332 = xor i64 %331, -7046029254386353131
-  %333 = zext i64 %332 to i128
-  %334 = mul nuw i128 %333, 15485907386658061761
-  %335 = lshr i128 %334, 64
-  %336 = xor i128 %335, %334
-  %337 = trunc i128 %336 to i64
-  %338 = and i64 %337, 262128
-  %339 = add nsw i64 %19, %338
-  %340 = add i64 %339, 8
-  %341 = inttoptr i64 %340 to ptr
-  %342 = load i64, ptr %341, align 8
-  %343 = inttoptr i64 %339 to ptr
-  %344 = load i64, ptr %343, align 8
-  %345 = and i64 %342, 4294967295
-  %346 = icmp ne i64 %344, %331
-  %347 = icmp ne i64 %345, 82
-  %348 = or i1 %346, %347
-  %349 = lshr i64 %342, 32
-  %350 = icmp eq i64 %349, 0
-  %351 = or i1 %350, %348
-  br i1 %351, label %352, label %651
-352:
-  %353 = icmp eq i32 %26, %37
-  br i1 %353, label %644, label %354
-354:
-  %355 = phi i64 [ %575, %570 ], [ %27, %352 ]
-  %356 = phi i64 [ %578, %570 ], [ %38, %352 ]
-  %357 = and i64 %356, 1
-  %358 = and i64 %357, %355
-  %359 = icmp eq i64 %358, 0
-  br i1 %359, label %366, label %360
-360:
-  %361 = shl nuw i64 %355, 32
-  %362 = ashr i64 %361, 33
-  %363 = shl nuw i64 %356, 32
-  %364 = ashr i64 %363, 33
-  %365 = sub nsw i64 %362, %364
-  br label %639
-366:
-  %367 = and i64 %355, 1
-  %368 = icmp ne i64 %367, 0
-  %369 = and i64 %355, 255
-  %370 = icmp eq i64 %369, 10
-  %371 = or i1 %368, %370
-  %372 = and i64 %355, 2
-  %373 = icmp eq i64 %372, 0
-  %374 = and i64 %355, 4
-  %375 = select i1 %373, i64 %374, i64 %369
-  %376 = select i1 %371, i64 1, i64 %375
-  %377 = icmp ne i64 %357, 0
-  %378 = and i64 %356, 255
-  %379 = icmp eq i64 %378, 10
-  %380 = or i1 %377, %379
-  %381 = and i64 %356, 2
-  %382 = icmp eq i64 %381, 0
-  %383 = and i64 %356, 4
-  %384 = select i1 %382, i64 %383, i64 %378
-  %385 = select i1 %380, i64 1, i64 %384
-  %386 = icmp ne i64 %376, %385
-  %387 = icmp eq i64 %376, 1
-  %388 = or i1 %387, %386
-  br i1 %388, label %389, label %437
-389:
-  %390 = icmp eq i64 %376, %385
-  %391 = icmp eq i64 %376, 14
-  %392 = or i1 %391, %390
-  %393 = icmp eq i64 %385, 14
-  %394 = or i1 %393, %392
-  br i1 %394, label %398, label %395
-395:
-  %396 = load i64, ptr %13, align 8
-  %397 = or i64 %396, 1
-  store i64 %397, ptr %13, align 8
-  br label %398
+  %324 = icmp eq i64 %22, %11
+  br i1 %324, label %1016, label %330
+325:
+  %326 = icmp sgt i64 %11, 0
+  br i1 %326, label %327, label %1016
+327:
+  %328 = add i64 %1, 32
+  %329 = inttoptr i64 %328 to ptr
+  br label %330
+330:
+  %331 = phi ptr [ %329, %327 ], [ %19, %323 ]
+  %332 = add nsw i64 %1, 35652096
+  br label %333
+333:
+  %334 = phi i64 [ 0, %330 ], [ %335, %976 ]
+  %335 = add nuw nsw i64 %334, 1
+  %336 = shl i64 %334, 2
+  %337 = add i64 %336, %2
+  %338 = inttoptr i64 %337 to ptr
+  %339 = load i32, ptr %338, align 4
+  %340 = zext i32 %339 to i64
+  %341 = urem i64 %334, 12
+  %342 = sub nuw nsw i64 %334, %341
+  %343 = icmp eq i64 %341, 0
+  br i1 %343, label %976, label %344
+344:
+  %345 = phi i64 [ %346, %970 ], [ %334, %333 ]
+  %346 = add nsw i64 %345, -1
+  %347 = shl i64 %346, 2
+  %348 = add i64 %347, %2
+  %349 = inttoptr i64 %348 to ptr
+  %350 = load i32, ptr %349, align 4
+  %351 = zext i32 %350 to i64
+  %352 = or i64 %351, %340
+  %353 = and i64 %352, 3
+  %354 = icmp eq i64 %353, 0
+  br i1 %354, label %642, label %355
+355:
+  %356 = icmp eq i32 %339, %350
+  br i1 %356, label %976, label %357
+357:
+  %358 = phi i64 [ %578, %573 ], [ %351, %355 ]
+  %359 = phi i64 [ %581, %573 ], [ %340, %355 ]
+  %360 = and i64 %359, 1
+  %361 = and i64 %360, %358
+  %362 = icmp eq i64 %361, 0
+  br i1 %362, label %369, label %363
+363:
+  %364 = shl nuw i64 %359, 32
+  %365 = ashr i64 %364, 33
+  %366 = shl nuw i64 %358, 32
+  %367 = ashr i64 %366, 33
+  %368 = sub nsw i64 %365, %367
+  br label %967
+369:
+  %370 = icmp ne i64 %360, 0
+  %371 = and i64 %359, 255
+  %372 = icmp eq i64 %371, 10
+  %373 = or i1 %370, %372
+  %374 = and i64 %359, 2
+  %375 = icmp eq i64 %374, 0
+  %376 = and i64 %359, 4
+  %377 = select i1 %375, i64 %376, i64 %371
+  %378 = select i1 %373, i64 1, i64 %377
+  %379 = and i64 %358, 1
+  %380 = icmp ne i64 %379, 0
+  %381 = and i64 %358, 255
+  %382 = icmp eq i64 %381, 10
+  %383 = or i1 %380, %382
+  %384 = and i64 %358, 2
+  %385 = icmp eq i64 %384, 0
+  %386 = and i64 %358, 4
+  %387 = select i1 %385, i64 %386, i64 %381
+  %388 = select i1 %383, i64 1, i64 %387
+  %389 = icmp ne i64 %378, %388
+  %390 = icmp eq i64 %378, 1
+  %391 = or i1 %390, %389
+  br i1 %391, label %392, label %440
+392:
+  %393 = icmp eq i64 %378, %388
+  %394 = icmp eq i64 %378, 14
+  %395 = or i1 %394, %393
+  %396 = icmp eq i64 %388, 14
+  %397 = or i1 %396, %395
+  br i1 %397, label %401, label %398
 398:
-  br i1 %387, label %404, label %399
-399:
-  %400 = icmp samesign ult i64 %376, 7
-  br i1 %400, label %401, label %404
+  %399 = load i64, ptr %13, align 8
+  %400 = or i64 %399, 1
+  store i64 %400, ptr %13, align 8
+  br label %401
 401:
-  %402 = getelementptr inbounds nuw i64, ptr @1, i64 %376
-  %403 = load i64, ptr %402, align 8
-  br label %404
+  br i1 %390, label %407, label %402
+402:
+  %403 = icmp samesign ult i64 %378, 7
+  br i1 %403, label %404, label %407
 404:
-  %405 = phi i64 [ %403, %401 ], [ 2, %398 ], [ 0, %399 ]
-  %406 = icmp eq i64 %385, 1
-  br i1 %406, label %585, label %580
+  %405 = getelementptr inbounds nuw i64, ptr @1, i64 %378
+  %406 = load i64, ptr %405, align 8
+  br label %407
 407:
-  br i1 %387, label %413, label %408
-408:
-  %409 = icmp samesign ult i64 %376, 7
-  br i1 %409, label %410, label %413
+  %408 = phi i64 [ %406, %404 ], [ 2, %401 ], [ 0, %402 ]
+  %409 = icmp eq i64 %388, 1
+  br i1 %409, label %588, label %583
 410:
-  %411 = getelementptr inbounds nuw i64, ptr @1, i64 %376
-  %412 = load i64, ptr %411, align 8
-  br label %413
+  br i1 %390, label %416, label %411
+411:
+  %412 = icmp samesign ult i64 %378, 7
+  br i1 %412, label %413, label %416
 413:
-  %414 = phi i64 [ %412, %410 ], [ 2, %407 ], [ 0, %408 ]
-  br i1 %406, label %593, label %588
-415:
-  br i1 %387, label %434, label %437
+  %414 = getelementptr inbounds nuw i64, ptr @1, i64 %378
+  %415 = load i64, ptr %414, align 8
+  br label %416
 416:
-  %417 = shl nuw i64 %355, 32
-  %418 = ashr i64 %417, 33
-  br label %435
+  %417 = phi i64 [ %415, %413 ], [ 2, %410 ], [ 0, %411 ]
+  br i1 %409, label %596, label %591
+418:
+  br i1 %390, label %437, label %440
 419:
-  %420 = load i64, ptr %18, align 8
-  %421 = add i64 %420, 200
-  %422 = inttoptr i64 %421 to ptr
-  %423 = load i64, ptr %422, align 8
-  %424 = lshr i64 %355, 8
-  %425 = xor i64 %424, -1
-  %426 = shl nsw i64 %425, 3
-  %427 = add i64 %423, %426
-  %428 = inttoptr i64 %427 to ptr
-  %429 = load i64, ptr %428, align 8
-  %430 = add nsw i64 %429, 40
+  %420 = shl nuw i64 %359, 32
+  %421 = ashr i64 %420, 33
+  br label %438
+422:
+  %423 = load i64, ptr %331, align 8
+  %424 = add i64 %423, 200
+  %425 = inttoptr i64 %424 to ptr
+  %426 = load i64, ptr %425, align 8
+  %427 = lshr i64 %359, 8
+  %428 = xor i64 %427, -1
+  %429 = shl nsw i64 %428, 3
+  %430 = add i64 %426, %429
   %431 = inttoptr i64 %430 to ptr
-  %432 = load i32, ptr %431, align 4
-  %433 = sext i32 %432 to i64
-  br label %435
-434:
-  br i1 %368, label %416, label %419
-435:
-  %436 = phi i64 [ %418, %416 ], [ %433, %419 ]
-  br i1 %377, label %596, label %599
+  %432 = load i64, ptr %431, align 8
+  %433 = add nsw i64 %432, 40
+  %434 = inttoptr i64 %433 to ptr
+  %435 = load i32, ptr %434, align 4
+  %436 = sext i32 %435 to i64
+  br label %438
 437:
-  br i1 %373, label %440, label %438
+  br i1 %370, label %419, label %422
 438:
-  %439 = sub nsw i64 %355, %356
-  br label %639
+  %439 = phi i64 [ %421, %419 ], [ %436, %422 ]
+  br i1 %380, label %599, label %602
 440:
-  %441 = icmp eq i64 %376, 4
-  %442 = load i64, ptr %18, align 8
-  %443 = shl nuw nsw i64 %355, 1
-  br i1 %441, label %446, label %444
-444:
-  %445 = shl nuw nsw i64 %356, 1
-  br label %540
-446:
-  %447 = add i64 %442, 4
-  %448 = add i64 %447, %443
-  %449 = inttoptr i64 %448 to ptr
-  %450 = load i32, ptr %449, align 4
-  %451 = shl nuw nsw i64 %356, 1
-  %452 = add i64 %447, %451
-  %453 = inttoptr i64 %452 to ptr
-  %454 = load i32, ptr %453, align 4
-  %455 = icmp eq i32 %450, %454
-  br i1 %455, label %540, label %456
-456:
-  %457 = add nsw i64 %442, %443
-  %458 = add i64 %457, 4
-  %459 = inttoptr i64 %458 to ptr
-  %460 = load i32, ptr %459, align 4
-  %461 = zext i32 %460 to i64
-  %462 = shl nuw nsw i64 %461, 1
-  %463 = add nsw i64 %462, %442
-  %464 = add i64 %463, 4
-  %465 = inttoptr i64 %464 to ptr
-  %466 = load i32, ptr %465, align 4
-  %467 = add nsw i64 %442, %451
-  %468 = add i64 %467, 4
-  %469 = inttoptr i64 %468 to ptr
-  %470 = load i32, ptr %469, align 4
-  %471 = zext i32 %470 to i64
-  %472 = shl nuw nsw i64 %471, 1
-  %473 = add nsw i64 %472, %442
-  %474 = add i64 %473, 4
-  %475 = inttoptr i64 %474 to ptr
-  %476 = load i32, ptr %475, align 4
-  %477 = icmp eq i32 %476, 6
-  %478 = icmp eq i32 %466, 6
-  %479 = and i1 %478, %477
-  br i1 %479, label %540, label %480
-480:
-  %481 = inttoptr i64 %473 to ptr
-  %482 = load i32, ptr %481, align 4
-  %483 = icmp ult i32 %482, 2
-  br i1 %483, label %508, label %484
-484:
-  %485 = and i64 %355, 5
-  %486 = icmp eq i64 %485, 4
-  br i1 %486, label %487, label %501
+  br i1 %375, label %443, label %441
+441:
+  %442 = sub nsw i64 %359, %358
+  br label %967
+443:
+  %444 = icmp eq i64 %378, 4
+  %445 = load i64, ptr %331, align 8
+  %446 = shl nuw nsw i64 %359, 1
+  br i1 %444, label %449, label %447
+447:
+  %448 = shl nuw nsw i64 %358, 1
+  br label %543
+449:
+  %450 = add i64 %445, 4
+  %451 = add i64 %450, %446
+  %452 = inttoptr i64 %451 to ptr
+  %453 = load i32, ptr %452, align 4
+  %454 = shl nuw nsw i64 %358, 1
+  %455 = add i64 %450, %454
+  %456 = inttoptr i64 %455 to ptr
+  %457 = load i32, ptr %456, align 4
+  %458 = icmp eq i32 %453, %457
+  br i1 %458, label %543, label %459
+459:
+  %460 = add nsw i64 %445, %446
+  %461 = add i64 %460, 4
+  %462 = inttoptr i64 %461 to ptr
+  %463 = load i32, ptr %462, align 4
+  %464 = zext i32 %463 to i64
+  %465 = shl nuw nsw i64 %464, 1
+  %466 = add nsw i64 %465, %445
+  %467 = add i64 %466, 4
+  %468 = inttoptr i64 %467 to ptr
+  %469 = load i32, ptr %468, align 4
+  %470 = add nsw i64 %445, %454
+  %471 = add i64 %470, 4
+  %472 = inttoptr i64 %471 to ptr
+  %473 = load i32, ptr %472, align 4
+  %474 = zext i32 %473 to i64
+  %475 = shl nuw nsw i64 %474, 1
+  %476 = add nsw i64 %475, %445
+  %477 = add i64 %476, 4
+  %478 = inttoptr i64 %477 to ptr
+  %479 = load i32, ptr %478, align 4
+  %480 = icmp eq i32 %479, 6
+  %481 = icmp eq i32 %469, 6
+  %482 = and i1 %481, %480
+  br i1 %482, label %543, label %483
+483:
+  %484 = inttoptr i64 %476 to ptr
+  %485 = load i32, ptr %484, align 4
+  %486 = icmp ult i32 %485, 2
+  br i1 %486, label %511, label %487
 487:
-  %488 = inttoptr i64 %457 to ptr
-  %489 = load i32, ptr %488, align 4
-  %490 = and i32 %489, 1
-  %491 = icmp eq i32 %490, 0
-  br i1 %491, label %501, label %492
-492:
-  %493 = xor i32 %489, %482
-  %494 = icmp ult i32 %493, 2
-  br i1 %494, label %495, label %508
+  %488 = and i64 %359, 5
+  %489 = icmp eq i64 %488, 4
+  br i1 %489, label %490, label %504
+490:
+  %491 = inttoptr i64 %460 to ptr
+  %492 = load i32, ptr %491, align 4
+  %493 = and i32 %492, 1
+  %494 = icmp eq i32 %493, 0
+  br i1 %494, label %504, label %495
 495:
-  %496 = add nsw i64 %473, 8
-  %497 = inttoptr i64 %496 to ptr
-  %498 = load i32, ptr %497, align 4
-  %499 = and i32 %498, 1
-  %500 = icmp eq i32 %499, 0
-  br i1 %500, label %536, label %508
-501:
-  %502 = add nsw i64 %463, 8
-  %503 = inttoptr i64 %502 to ptr
-  %504 = load i32, ptr %503, align 4
-  %505 = and i32 %504, 255
-  %506 = icmp ne i32 %505, 6
-  %507 = or i1 %477, %506
-  br i1 %507, label %508, label %536
-508:
-  %509 = inttoptr i64 %463 to ptr
-  %510 = load i32, ptr %509, align 4
-  %511 = icmp ult i32 %510, 2
-  br i1 %511, label %540, label %512
-512:
-  %513 = and i64 %356, 7
-  %514 = icmp eq i64 %513, 4
-  br i1 %514, label %515, label %529
+  %496 = xor i32 %492, %485
+  %497 = icmp ult i32 %496, 2
+  br i1 %497, label %498, label %511
+498:
+  %499 = add nsw i64 %476, 8
+  %500 = inttoptr i64 %499 to ptr
+  %501 = load i32, ptr %500, align 4
+  %502 = and i32 %501, 1
+  %503 = icmp eq i32 %502, 0
+  br i1 %503, label %539, label %511
+504:
+  %505 = add nsw i64 %466, 8
+  %506 = inttoptr i64 %505 to ptr
+  %507 = load i32, ptr %506, align 4
+  %508 = and i32 %507, 255
+  %509 = icmp ne i32 %508, 6
+  %510 = or i1 %480, %509
+  br i1 %510, label %511, label %539
+511:
+  %512 = inttoptr i64 %466 to ptr
+  %513 = load i32, ptr %512, align 4
+  %514 = icmp ult i32 %513, 2
+  br i1 %514, label %543, label %515
 515:
-  %516 = inttoptr i64 %467 to ptr
-  %517 = load i32, ptr %516, align 4
-  %518 = and i32 %517, 1
-  %519 = icmp eq i32 %518, 0
-  br i1 %519, label %529, label %520
-520:
-  %521 = xor i32 %517, %510
-  %522 = icmp ult i32 %521, 2
-  br i1 %522, label %523, label %540
+  %516 = and i64 %358, 7
+  %517 = icmp eq i64 %516, 4
+  br i1 %517, label %518, label %532
+518:
+  %519 = inttoptr i64 %470 to ptr
+  %520 = load i32, ptr %519, align 4
+  %521 = and i32 %520, 1
+  %522 = icmp eq i32 %521, 0
+  br i1 %522, label %532, label %523
 523:
-  %524 = add nsw i64 %463, 8
-  %525 = inttoptr i64 %524 to ptr
-  %526 = load i32, ptr %525, align 4
-  %527 = and i32 %526, 1
-  %528 = icmp eq i32 %527, 0
-  br i1 %528, label %536, label %540
-529:
-  %530 = add nsw i64 %473, 8
-  %531 = inttoptr i64 %530 to ptr
-  %532 = load i32, ptr %531, align 4
-  %533 = and i32 %532, 255
-  %534 = icmp ne i32 %533, 6
-  %535 = or i1 %478, %534
-  br i1 %535, label %540, label %536
-536:
-  %537 = load i64, ptr %13, align 8
-  %538 = or i64 %537, 1
-  store i64 %538, ptr %13, align 8
-  %539 = load i64, ptr %18, align 8
-  br label %540
-540:
-  %541 = phi i64 [ %445, %444 ], [ %451, %529 ], [ %451, %508 ], [ %451, %520 ], [ %451, %456 ], [ %451, %523 ], [ %451, %536 ], [ %451, %446 ]
-  %542 = phi i64 [ %442, %444 ], [ %442, %529 ], [ %442, %508 ], [ %442, %520 ], [ %442, %456 ], [ %442, %523 ], [ %539, %536 ], [ %442, %446 ]
-  %543 = phi i1 [ false, %444 ], [ true, %529 ], [ true, %508 ], [ true, %520 ], [ true, %456 ], [ true, %523 ], [ true, %536 ], [ false, %446 ]
-  %544 = add nsw i64 %542, %443
-  %545 = inttoptr i64 %544 to ptr
-  %546 = load i32, ptr %545, align 4
-  %547 = lshr i32 %546, 1
-  %548 = zext nneg i32 %547 to i64
-  %549 = add nsw i64 %542, %541
-  %550 = inttoptr i64 %549 to ptr
-  %551 = load i32, ptr %550, align 4
-  %552 = lshr i32 %551, 1
-  %553 = icmp eq i32 %547, %552
-  br i1 %553, label %557, label %554
-554:
-  %555 = zext nneg i32 %552 to i64
-  %556 = sub nsw i64 %548, %555
-  br label %639
+  %524 = xor i32 %520, %513
+  %525 = icmp ult i32 %524, 2
+  br i1 %525, label %526, label %543
+526:
+  %527 = add nsw i64 %466, 8
+  %528 = inttoptr i64 %527 to ptr
+  %529 = load i32, ptr %528, align 4
+  %530 = and i32 %529, 1
+  %531 = icmp eq i32 %530, 0
+  br i1 %531, label %539, label %543
+532:
+  %533 = add nsw i64 %476, 8
+  %534 = inttoptr i64 %533 to ptr
+  %535 = load i32, ptr %534, align 4
+  %536 = and i32 %535, 255
+  %537 = icmp ne i32 %536, 6
+  %538 = or i1 %481, %537
+  br i1 %538, label %543, label %539
+539:
+  %540 = load i64, ptr %13, align 8
+  %541 = or i64 %540, 1
+  store i64 %541, ptr %13, align 8
+  %542 = load i64, ptr %331, align 8
+  br label %543
+543:
+  %544 = phi i64 [ %448, %447 ], [ %454, %532 ], [ %454, %511 ], [ %454, %523 ], [ %454, %459 ], [ %454, %526 ], [ %454, %539 ], [ %454, %449 ]
+  %545 = phi i64 [ %445, %447 ], [ %445, %532 ], [ %445, %511 ], [ %445, %523 ], [ %445, %459 ], [ %445, %526 ], [ %542, %539 ], [ %445, %449 ]
+  %546 = phi i1 [ false, %447 ], [ true, %532 ], [ true, %511 ], [ true, %523 ], [ true, %459 ], [ true, %526 ], [ true, %539 ], [ false, %449 ]
+  %547 = add nsw i64 %545, %446
+  %548 = inttoptr i64 %547 to ptr
+  %549 = load i32, ptr %548, align 4
+  %550 = lshr i32 %549, 1
+  %551 = zext nneg i32 %550 to i64
+  %552 = add nsw i64 %545, %544
+  %553 = inttoptr i64 %552 to ptr
+  %554 = load i32, ptr %553, align 4
+  %555 = lshr i32 %554, 1
+  %556 = icmp eq i32 %550, %555
+  br i1 %556, label %560, label %557
 557:
-  br i1 %543, label %558, label %561
-558:
-  %559 = add i64 %544, 4
-  %560 = add i64 %549, 4
-  br label %570
+  %558 = zext nneg i32 %555 to i64
+  %559 = sub nsw i64 %551, %558
+  br label %967
+560:
+  br i1 %546, label %561, label %564
 561:
-  %562 = add nsw i64 %544, 8
-  %563 = add nsw i64 %549, 8
-  br label %617
+  %562 = add i64 %547, 4
+  %563 = add i64 %552, 4
+  br label %573
 564:
-  %565 = sub nsw i64 %355, %356
-  br label %639
-566:
-  %567 = shl i64 %637, 2
-  %568 = add i64 %567, %562
-  %569 = add i64 %567, %563
-  br label %570
-570:
-  %571 = phi i64 [ %560, %558 ], [ %569, %566 ]
-  %572 = phi i64 [ %559, %558 ], [ %568, %566 ]
-  %573 = inttoptr i64 %572 to ptr
-  %574 = load i32, ptr %573, align 4
-  %575 = zext i32 %574 to i64
-  %576 = inttoptr i64 %571 to ptr
+  %565 = add nsw i64 %547, 8
+  %566 = add nsw i64 %552, 8
+  br label %620
+567:
+  %568 = sub nsw i64 %359, %358
+  br label %967
+569:
+  %570 = shl i64 %640, 2
+  %571 = add i64 %570, %565
+  %572 = add i64 %570, %566
+  br label %573
+573:
+  %574 = phi i64 [ %562, %561 ], [ %571, %569 ]
+  %575 = phi i64 [ %563, %561 ], [ %572, %569 ]
+  %576 = inttoptr i64 %575 to ptr
   %577 = load i32, ptr %576, align 4
   %578 = zext i32 %577 to i64
-  %579 = icmp eq i32 %574, %577
-  br i1 %579, label %644, label %354
-580:
-  %581 = icmp samesign ult i64 %385, 7
-  br i1 %581, label %582, label %585
-582:
-  %583 = getelementptr inbounds nuw i64, ptr @1, i64 %385
-  %584 = load i64, ptr %583, align 8
-  br label %585
+  %579 = inttoptr i64 %574 to ptr
+  %580 = load i32, ptr %579, align 4
+  %581 = zext i32 %580 to i64
+  %582 = icmp eq i32 %580, %577
+  br i1 %582, label %976, label %357
+583:
+  %584 = icmp samesign ult i64 %388, 7
+  br i1 %584, label %585, label %588
 585:
-  %586 = phi i64 [ %584, %582 ], [ 2, %404 ], [ 0, %580 ]
-  %587 = icmp eq i64 %405, %586
-  br i1 %587, label %415, label %407
+  %586 = getelementptr inbounds nuw i64, ptr @1, i64 %388
+  %587 = load i64, ptr %586, align 8
+  br label %588
 588:
-  %589 = icmp samesign ult i64 %385, 7
-  br i1 %589, label %590, label %593
-590:
-  %591 = getelementptr inbounds nuw i64, ptr @0, i64 %385
-  %592 = load i64, ptr %591, align 8
-  br label %593
+  %589 = phi i64 [ %587, %585 ], [ 2, %407 ], [ 0, %583 ]
+  %590 = icmp eq i64 %408, %589
+  br i1 %590, label %418, label %410
+591:
+  %592 = icmp samesign ult i64 %388, 7
+  br i1 %592, label %593, label %596
 593:
-  %594 = phi i64 [ %592, %590 ], [ -2, %413 ], [ 0, %588 ]
-  %595 = add nsw i64 %594, %414
-  br label %639
+  %594 = getelementptr inbounds nuw i64, ptr @0, i64 %388
+  %595 = load i64, ptr %594, align 8
+  br label %596
 596:
-  %597 = shl nuw i64 %356, 32
-  %598 = ashr i64 %597, 33
-  br label %614
+  %597 = phi i64 [ %595, %593 ], [ -2, %416 ], [ 0, %591 ]
+  %598 = add nsw i64 %597, %417
+  br label %967
 599:
-  %600 = load i64, ptr %18, align 8
-  %601 = add i64 %600, 200
-  %602 = inttoptr i64 %601 to ptr
-  %603 = load i64, ptr %602, align 8
-  %604 = lshr i64 %356, 8
-  %605 = xor i64 %604, -1
-  %606 = shl nsw i64 %605, 3
-  %607 = add i64 %603, %606
-  %608 = inttoptr i64 %607 to ptr
-  %609 = load i64, ptr %608, align 8
-  %610 = add nsw i64 %609, 40
+  %600 = shl nuw i64 %358, 32
+  %601 = ashr i64 %600, 33
+  br label %617
+602:
+  %603 = load i64, ptr %331, align 8
+  %604 = add i64 %603, 200
+  %605 = inttoptr i64 %604 to ptr
+  %606 = load i64, ptr %605, align 8
+  %607 = lshr i64 %358, 8
+  %608 = xor i64 %607, -1
+  %609 = shl nsw i64 %608, 3
+  %610 = add i64 %606, %609
   %611 = inttoptr i64 %610 to ptr
-  %612 = load i32, ptr %611, align 4
-  %613 = sext i32 %612 to i64
-  br label %614
-614:
-  %615 = phi i64 [ %598, %596 ], [ %613, %599 ]
-  %616 = sub nsw i64 %436, %615
-  br label %639
+  %612 = load i64, ptr %611, align 8
+  %613 = add nsw i64 %612, 40
+  %614 = inttoptr i64 %613 to ptr
+  %615 = load i32, ptr %614, align 4
+  %616 = sext i32 %615 to i64
+  br label %617
 617:
-  %618 = phi i64 [ 0, %561 ], [ %634, %633 ]
-  %619 = shl nsw i64 %618, 2
-  %620 = add nsw i64 %619, %562
-  %621 = add nsw i64 %619, %563
-  %622 = inttoptr i64 %620 to ptr
-  %623 = load <8 x i32>, ptr %622, align 4
-  %624 = inttoptr i64 %621 to ptr
-  %625 = load <8 x i32>, ptr %624, align 4
-  %626 = icmp ne <8 x i32> %623, %625
-  %627 = bitcast <8 x i1> %626 to i8
-  %628 = icmp eq i8 %627, 0
-  br i1 %628, label %633, label %629
-629:
-  %630 = tail call i8 @llvm.cttz.i8(i8 %627, i1 true)
-  %631 = zext nneg i8 %630 to i64
-  %632 = or disjoint i64 %618, %631
-  br label %636
-633:
-  %634 = add nuw nsw i64 %618, 8
-  %635 = icmp samesign ult i64 %634, %548
-  br i1 %635, label %617, label %636
+  %618 = phi i64 [ %601, %599 ], [ %616, %602 ]
+  %619 = sub nsw i64 %439, %618
+  br label %967
+620:
+  %621 = phi i64 [ 0, %564 ], [ %637, %636 ]
+  %622 = shl nsw i64 %621, 2
+  %623 = add nsw i64 %622, %565
+  %624 = add nsw i64 %622, %566
+  %625 = inttoptr i64 %623 to ptr
+  %626 = load <8 x i32>, ptr %625, align 4
+  %627 = inttoptr i64 %624 to ptr
+  %628 = load <8 x i32>, ptr %627, align 4
+  %629 = icmp ne <8 x i32> %626, %628
+  %630 = bitcast <8 x i1> %629 to i8
+  %631 = icmp eq i8 %630, 0
+  br i1 %631, label %636, label %632
+632:
+  %633 = tail call i8 @llvm.cttz.i8(i8 %630, i1 true)
+  %634 = zext nneg i8 %633 to i64
+  %635 = or disjoint i64 %621, %634
+  br label %639
 636:
-  %637 = phi i64 [ %632, %629 ], [ %634, %633 ]
-  %638 = icmp slt i64 %637, %548
-  br i1 %638, label %566, label %564
+  %637 = add nuw nsw i64 %621, 8
+  %638 = icmp samesign ult i64 %637, %551
+  br i1 %638, label %620, label %639
 639:
-  %640 = phi i64 [ %365, %360 ], [ %595, %593 ], [ %616, %614 ], [ %439, %438 ], [ %556, %554 ], [ %565, %564 ]
-  %641 = freeze i64 %640
-  %642 = icmp slt i64 %641, 0
-  %643 = select i1 %642, i64 258, i64 2
-  br label %644
-644:
-  %645 = phi i64 [ %643, %639 ], [ 2, %352 ], [ 2, %570 ]
-  %646 = load i64, ptr %13, align 8
-  %647 = icmp eq i64 %646, 0
-  br i1 %647, label %648, label %651
-648:
-  store i64 %331, ptr %343, align 8
-  %649 = shl nuw nsw i64 %645, 32
-  %650 = or disjoint i64 %649, 82
-  store i64 %650, ptr %341, align 8
-  br label %651
-651:
-  %652 = phi i64 [ %349, %329 ], [ %645, %648 ], [ %645, %644 ]
-  %653 = icmp eq i64 %652, 258
-  br i1 %653, label %657, label %663
-654:
-  %655 = phi i64 [ %55, %50 ], [ %285, %283 ], [ %306, %304 ], [ %129, %128 ], [ %246, %244 ], [ %255, %254 ]
-  %656 = icmp sgt i64 %655, -1
-  br i1 %656, label %663, label %657
-657:
-  %658 = load i32, ptr %36, align 4
-  %659 = shl i64 %32, 2
-  %660 = add i64 %659, %2
-  %661 = inttoptr i64 %660 to ptr
-  store i32 %658, ptr %661, align 4
-  %662 = icmp sgt i64 %33, %29
-  br i1 %662, label %31, label %663
-663:
-  %664 = phi i64 [ %21, %20 ], [ %32, %260 ], [ %32, %654 ], [ %33, %657 ], [ %32, %42 ], [ %32, %651 ]
-  %665 = shl i64 %664, 2
-  %666 = add i64 %665, %2
-  %667 = inttoptr i64 %666 to ptr
-  store i32 %26, ptr %667, align 4
-  %668 = icmp eq i64 %22, %11
-  br i1 %668, label %682, label %20
-669:
-  %670 = icmp slt i64 %675, %11
-  br i1 %670, label %671, label %703
-671:
-  %672 = phi i64 [ %673, %669 ], [ %686, %684 ]
-  %673 = phi i64 [ %672, %669 ], [ %2, %684 ]
-  %674 = phi i64 [ %675, %669 ], [ 12, %684 ]
-  %675 = shl nsw i64 %674, 1
-  %676 = srem i64 %11, %675
-  %677 = icmp ne i64 %676, 0
-  %678 = sdiv i64 %11, %675
-  %679 = zext i1 %677 to i64
-  %680 = add nsw i64 %678, %679
-  %681 = icmp sgt i64 %680, 0
-  br i1 %681, label %687, label %669
-682:
-  %683 = icmp sgt i64 %11, 12
-  br i1 %683, label %684, label %703
-684:
-  %685 = and i64 %10, -4
-  %686 = add nsw i64 %685, %2
-  br label %671
-687:
-  %688 = phi i64 [ %690, %687 ], [ %680, %671 ]
-  %689 = phi i64 [ %691, %687 ], [ 0, %671 ]
-  %690 = add nsw i64 %688, -1
-  %691 = add i64 %689, %675
-  %692 = add nsw i64 %689, %674
-  %693 = tail call i64 @llvm.smin.i64(i64 %11, i64 %692)
-  %694 = shl nsw i64 %693, 2
-  %695 = add nsw i64 %694, %673
-  %696 = tail call i64 @llvm.smin.i64(i64 %11, i64 %691)
-  %697 = shl nsw i64 %696, 2
-  %698 = add nsw i64 %697, %673
-  %699 = shl nsw i64 %689, 2
-  %700 = add nsw i64 %699, %673
-  %701 = add nsw i64 %699, %672
-  call fastcc void @7(ptr %6, i64 %1, i64 %700, i64 %695, i64 %695, i64 %698, i64 %701)
-  %702 = icmp samesign ugt i64 %688, 1
-  br i1 %702, label %687, label %669
-703:
-  %704 = phi i64 [ %2, %682 ], [ %2, %4 ], [ %672, %669 ]
-  %705 = icmp eq i64 %3, 0
-  br i1 %705, label %707, label %706
-706:
-  store i64 %14, ptr %13, align 8
-  br label %707
-707:
-  %708 = icmp slt i64 %11, 1
-  br i1 %708, label %736, label %709
-709:
-  %710 = add i64 %2, -4
-  br label %725
+  %640 = phi i64 [ %635, %632 ], [ %637, %636 ]
+  %641 = icmp slt i64 %640, %551
+  br i1 %641, label %569, label %567
+642:
+  %643 = shl nuw i64 %351, 32
+  %644 = or disjoint i64 %643, %340
+  %645 = xor i64 %644, -7046029254386353131
+  %646 = zext i64 %645 to i128
+  %647 = mul nuw i128 %646, 15485907386658061761
+  %648 = lshr i128 %647, 64
+  %649 = xor i128 %648, %647
+  %650 = trunc i128 %649 to i64
+  %651 = and i64 %650, 262128
+  %652 = add nsw i64 %332, %651
+  %653 = add i64 %652, 8
+  %654 = inttoptr i64 %653 to ptr
+  %655 = load i64, ptr %654, align 8
+  %656 = inttoptr i64 %652 to ptr
+  %657 = load i64, ptr %656, align 8
+  %658 = and i64 %655, 4294967295
+  %659 = icmp ne i64 %657, %644
+  %660 = icmp ne i64 %658, 82
+  %661 = or i1 %659, %660
+  %662 = lshr i64 %655, 32
+  %663 = icmp eq i64 %662, 0
+  %664 = or i1 %663, %661
+  br i1 %664, label %665, label %964
+665:
+  %666 = icmp eq i32 %339, %350
+  br i1 %666, label %957, label %667
+667:
+  %668 = phi i64 [ %888, %883 ], [ %340, %665 ]
+  %669 = phi i64 [ %891, %883 ], [ %351, %665 ]
+  %670 = and i64 %669, 1
+  %671 = and i64 %670, %668
+  %672 = icmp eq i64 %671, 0
+  br i1 %672, label %679, label %673
+673:
+  %674 = shl nuw i64 %668, 32
+  %675 = ashr i64 %674, 33
+  %676 = shl nuw i64 %669, 32
+  %677 = ashr i64 %676, 33
+  %678 = sub nsw i64 %675, %677
+  br label %952
+679:
+  %680 = and i64 %668, 1
+  %681 = icmp ne i64 %680, 0
+  %682 = and i64 %668, 255
+  %683 = icmp eq i64 %682, 10
+  %684 = or i1 %681, %683
+  %685 = and i64 %668, 2
+  %686 = icmp eq i64 %685, 0
+  %687 = and i64 %668, 4
+  %688 = select i1 %686, i64 %687, i64 %682
+  %689 = select i1 %684, i64 1, i64 %688
+  %690 = icmp ne i64 %670, 0
+  %691 = and i64 %669, 255
+  %692 = icmp eq i64 %691, 10
+  %693 = or i1 %690, %692
+  %694 = and i64 %669, 2
+  %695 = icmp eq i64 %694, 0
+  %696 = and i64 %669, 4
+  %697 = select i1 %695, i64 %696, i64 %691
+  %698 = select i1 %693, i64 1, i64 %697
+  %699 = icmp ne i64 %689, %698
+  %700 = icmp eq i64 %689, 1
+  %701 = or i1 %700, %699
+  br i1 %701, label %702, label %750
+702:
+  %703 = icmp eq i64 %689, %698
+  %704 = icmp eq i64 %689, 14
+  %705 = or i1 %704, %703
+  %706 = icmp eq i64 %698, 14
+  %707 = or i1 %706, %705
+  br i1 %707, label %711, label %708
+708:
+  %709 = load i64, ptr %13, align 8
+  %710 = or i64 %709, 1
+  store i64 %710, ptr %13, align 8
+  br label %711
 711:
-  %712 = shl i64 %726, 2
-  %713 = add i64 %710, %712
-  %714 = inttoptr i64 %713 to ptr
-  %715 = load i32, ptr %714, align 4
-  %716 = icmp eq i32 %715, %732
-  br i1 %716, label %722, label %717
+  br i1 %700, label %717, label %712
+712:
+  %713 = icmp samesign ult i64 %689, 7
+  br i1 %713, label %714, label %717
+714:
+  %715 = getelementptr inbounds nuw i64, ptr @1, i64 %689
+  %716 = load i64, ptr %715, align 8
+  br label %717
 717:
-  %718 = phi i64 [ %712, %711 ], [ 0, %725 ]
-  %719 = add i64 %718, %2
-  %720 = inttoptr i64 %719 to ptr
-  store i32 %732, ptr %720, align 4
-  %721 = add nsw i64 %726, 1
-  br label %722
-722:
-  %723 = phi i64 [ %721, %717 ], [ %726, %711 ]
-  %724 = icmp eq i64 %728, %11
-  br i1 %724, label %734, label %725
-725:
-  %726 = phi i64 [ 0, %709 ], [ %723, %722 ]
-  %727 = phi i64 [ 0, %709 ], [ %728, %722 ]
-  %728 = add nuw nsw i64 %727, 1
-  %729 = shl i64 %727, 2
-  %730 = add i64 %729, %704
-  %731 = inttoptr i64 %730 to ptr
-  %732 = load i32, ptr %731, align 4
-  %733 = icmp eq i64 %726, 0
-  br i1 %733, label %717, label %711
-734:
-  %735 = shl nsw i64 %723, 2
-  br label %736
-736:
-  %737 = phi i64 [ 0, %707 ], [ %735, %734 ]
-  %738 = add nsw i64 %737, %2
-  store i64 %738, ptr %8, align 8
+  %718 = phi i64 [ %716, %714 ], [ 2, %711 ], [ 0, %712 ]
+  %719 = icmp eq i64 %698, 1
+  br i1 %719, label %898, label %893
+720:
+  br i1 %700, label %726, label %721
+721:
+  %722 = icmp samesign ult i64 %689, 7
+  br i1 %722, label %723, label %726
+723:
+  %724 = getelementptr inbounds nuw i64, ptr @1, i64 %689
+  %725 = load i64, ptr %724, align 8
+  br label %726
+726:
+  %727 = phi i64 [ %725, %723 ], [ 2, %720 ], [ 0, %721 ]
+  br i1 %719, label %906, label %901
+728:
+  br i1 %700, label %747, label %750
+729:
+  %730 = shl nuw i64 %668, 32
+  %731 = ashr i64 %730, 33
+  br label %748
+732:
+  %733 = load i64, ptr %331, align 8
+  %734 = add i64 %733, 200
+  %735 = inttoptr i64 %734 to ptr
+  %736 = load i64, ptr %735, align 8
+  %737 = lshr i64 %668, 8
+  %738 = xor i64 %737, -1
+  %739 = shl nsw i64 %738, 3
+  %740 = add i64 %736, %739
+  %741 = inttoptr i64 %740 to ptr
+  %742 = load i64, ptr %741, align 8
+  %743 = add nsw i64 %742, 40
+  %744 = inttoptr i64 %743 to ptr
+  %745 = load i32, ptr %744, align 4
+  %746 = sext i32 %745 to i64
+  br label %748
+747:
+  br i1 %681, label %729, label %732
+748:
+  %749 = phi i64 [ %731, %729 ], [ %746, %732 ]
+  br i1 %690, label %909, label %912
+750:
+  br i1 %686, label %753, label %751
+751:
+  %752 = sub nsw i64 %668, %669
+  br label %952
+753:
+  %754 = icmp eq i64 %689, 4
+  %755 = load i64, ptr %331, align 8
+  %756 = shl nuw nsw i64 %668, 1
+  br i1 %754, label %759, label %757
+757:
+  %758 = shl nuw nsw i64 %669, 1
+  br label %853
+759:
+  %760 = add i64 %755, 4
+  %761 = add i64 %760, %756
+  %762 = inttoptr i64 %761 to ptr
+  %763 = load i32, ptr %762, align 4
+  %764 = shl nuw nsw i64 %669, 1
+  %765 = add i64 %760, %764
+  %766 = inttoptr i64 %765 to ptr
+  %767 = load i32, ptr %766, align 4
+  %768 = icmp eq i32 %763, %767
+  br i1 %768, label %853, label %769
+769:
+  %770 = add nsw i64 %755, %756
+  %771 = add i64 %770, 4
+  %772 = inttoptr i64 %771 to ptr
+  %773 = load i32, ptr %772, align 4
+  %774 = zext i32 %773 to i64
+  %775 = shl nuw nsw i64 %774, 1
+  %776 = add nsw i64 %775, %755
+  %777 = add i64 %776, 4
+  %778 = inttoptr i64 %777 to ptr
+  %779 = load i32, ptr %778, align 4
+  %780 = add nsw i64 %755, %764
+  %781 = add i64 %780, 4
+  %782 = inttoptr i64 %781 to ptr
+  %783 = load i32, ptr %782, align 4
+  %784 = zext i32 %783 to i64
+  %785 = shl nuw nsw i64 %784, 1
+  %786 = add nsw i64 %785, %755
+  %787 = add i64 %786, 4
+  %788 = inttoptr i64 %787 to ptr
+  %789 = load i32, ptr %788, align 4
+  %790 = icmp eq i32 %789, 6
+  %791 = icmp eq i32 %779, 6
+  %792 = and i1 %791, %790
+  br i1 %792, label %853, label %793
+793:
+  %794 = inttoptr i64 %786 to ptr
+  %795 = load i32, ptr %794, align 4
+  %796 = icmp ult i32 %795, 2
+  br i1 %796, label %821, label %797
+797:
+  %798 = and i64 %668, 5
+  %799 = icmp eq i64 %798, 4
+  br i1 %799, label %800, label %814
+800:
+  %801 = inttoptr i64 %770 to ptr
+  %802 = load i32, ptr %801, align 4
+  %803 = and i32 %802, 1
+  %804 = icmp eq i32 %803, 0
+  br i1 %804, label %814, label %805
+805:
+  %806 = xor i32 %802, %795
+  %807 = icmp ult i32 %806, 2
+  br i1 %807, label %808, label %821
+808:
+  %809 = add nsw i64 %786, 8
+  %810 = inttoptr i64 %809 to ptr
+  %811 = load i32, ptr %810, align 4
+  %812 = and i32 %811, 1
+  %813 = icmp eq i32 %812, 0
+  br i1 %813, label %849, label %821
+814:
+  %815 = add nsw i64 %776, 8
+  %816 = inttoptr i64 %815 to ptr
+  %817 = load i32, ptr %816, align 4
+  %818 = and i32 %817, 255
+  %819 = icmp ne i32 %818, 6
+  %820 = or i1 %790, %819
+  br i1 %820, label %821, label %849
+821:
+  %822 = inttoptr i64 %776 to ptr
+  %823 = load i32, ptr %822, align 4
+  %824 = icmp ult i32 %823, 2
+  br i1 %824, label %853, label %825
+825:
+  %826 = and i64 %669, 7
+  %827 = icmp eq i64 %826, 4
+  br i1 %827, label %828, label %842
+828:
+  %829 = inttoptr i64 %780 to ptr
+  %830 = load i32, ptr %829, align 4
+  %831 = and i32 %830, 1
+  %832 = icmp eq i32 %831, 0
+  br i1 %832, label %842, label %833
+833:
+  %834 = xor i32 %830, %823
+  %835 = icmp ult i32 %834, 2
+  br i1 %835, label %836, label %853
+836:
+  %837 = add nsw i64 %776, 8
+  %838 = inttoptr i64 %837 to ptr
+  %839 = load i32, ptr %838, align 4
+  %840 = and i32 %839, 1
+  %841 = icmp eq i32 %840, 0
+  br i1 %841, label %849, label %853
+842:
+  %843 = add nsw i64 %786, 8
+  %844 = inttoptr i64 %843 to ptr
+  %845 = load i32, ptr %844, align 4
+  %846 = and i32 %845, 255
+  %847 = icmp ne i32 %846, 6
+  %848 = or i1 %791, %847
+  br i1 %848, label %853, label %849
+849:
+  %850 = load i64, ptr %13, align 8
+  %851 = or i64 %850, 1
+  store i64 %851, ptr %13, align 8
+  %852 = load i64, ptr %331, align 8
+  br label %853
+853:
+  %854 = phi i64 [ %758, %757 ], [ %764, %842 ], [ %764, %821 ], [ %764, %833 ], [ %764, %769 ], [ %764, %836 ], [ %764, %849 ], [ %764, %759 ]
+  %855 = phi i64 [ %755, %757 ], [ %755, %842 ], [ %755, %821 ], [ %755, %833 ], [ %755, %769 ], [ %755, %836 ], [ %852, %849 ], [ %755, %759 ]
+  %856 = phi i1 [ false, %757 ], [ true, %842 ], [ true, %821 ], [ true, %833 ], [ true, %769 ], [ true, %836 ], [ true, %849 ], [ false, %759 ]
+  %857 = add nsw i64 %855, %756
+  %858 = inttoptr i64 %857 to ptr
+  %859 = load i32, ptr %858, align 4
+  %860 = lshr i32 %859, 1
+  %861 = zext nneg i32 %860 to i64
+  %862 = add nsw i64 %855, %854
+  %863 = inttoptr i64 %862 to ptr
+  %864 = load i32, ptr %863, align 4
+  %865 = lshr i32 %864, 1
+  %866 = icmp eq i32 %860, %865
+  br i1 %866, label %870, label %867
+867:
+  %868 = zext nneg i32 %865 to i64
+  %869 = sub nsw i64 %861, %868
+  br label %952
+870:
+  br i1 %856, label %871, label %874
+871:
+  %872 = add i64 %857, 4
+  %873 = add i64 %862, 4
+  br label %883
+874:
+  %875 = add nsw i64 %857, 8
+  %876 = add nsw i64 %862, 8
+  br label %930
+877:
+  %878 = sub nsw i64 %668, %669
+  br label %952
+879:
+  %880 = shl i64 %950, 2
+  %881 = add i64 %880, %875
+  %882 = add i64 %880, %876
+  br label %883
+883:
+  %884 = phi i64 [ %873, %871 ], [ %882, %879 ]
+  %885 = phi i64 [ %872, %871 ], [ %881, %879 ]
+  %886 = inttoptr i64 %885 to ptr
+  %887 = load i32, ptr %886, align 4
+  %888 = zext i32 %887 to i64
+  %889 = inttoptr i64 %884 to ptr
+  %890 = load i32, ptr %889, align 4
+  %891 = zext i32 %890 to i64
+  %892 = icmp eq i32 %887, %890
+  br i1 %892, label %957, label %667
+893:
+  %894 = icmp samesign ult i64 %698, 7
+  br i1 %894, label %895, label %898
+895:
+  %896 = getelementptr inbounds nuw i64, ptr @1, i64 %698
+  %897 = load i64, ptr %896, align 8
+  br label %898
+898:
+  %899 = phi i64 [ %897, %895 ], [ 2, %717 ], [ 0, %893 ]
+  %900 = icmp eq i64 %718, %899
+  br i1 %900, label %728, label %720
+901:
+  %902 = icmp samesign ult i64 %698, 7
+  br i1 %902, label %903, label %906
+903:
+  %904 = getelementptr inbounds nuw i64, ptr @0, i64 %698
+  %905 = load i64, ptr %904, align 8
+  br label %906
+906:
+  %907 = phi i64 [ %905, %903 ], [ -2, %726 ], [ 0, %901 ]
+  %908 = add nsw i64 %907, %727
+  br label %952
+909:
+  %910 = shl nuw i64 %669, 32
+  %911 = ashr i64 %910, 33
+  br label %927
+912:
+  %913 = load i64, ptr %331, align 8
+  %914 = add i64 %913, 200
+  %915 = inttoptr i64 %914 to ptr
+  %916 = load i64, ptr %915, align 8
+  %917 = lshr i64 %669, 8
+  %918 = xor i64 %917, -1
+  %919 = shl nsw i64 %918, 3
+  %920 = add i64 %916, %919
+  %921 = inttoptr i64 %920 to ptr
+  %922 = load i64, ptr %921, align 8
+  %923 = add nsw i64 %922, 40
+  %924 = inttoptr i64 %923 to ptr
+  %925 = load i32, ptr %924, align 4
+  %926 = sext i32 %925 to i64
+  br label %927
+927:
+  %928 = phi i64 [ %911, %909 ], [ %926, %912 ]
+  %929 = sub nsw i64 %749, %928
+  br label %952
+930:
+  %931 = phi i64 [ 0, %874 ], [ %947, %946 ]
+  %932 = shl nsw i64 %931, 2
+  %933 = add nsw i64 %932, %875
+  %934 = add nsw i64 %932, %876
+  %935 = inttoptr i64 %933 to ptr
+  %936 = load <8 x i32>, ptr %935, align 4
+  %937 = inttoptr i64 %934 to ptr
+  %938 = load <8 x i32>, ptr %937, align 4
+  %939 = icmp ne <8 x i32> %936, %938
+  %940 = bitcast <8 x i1> %939 to i8
+  %941 = icmp eq i8 %940, 0
+  br i1 %941, label %946, label %942
+942:
+  %943 = tail call i8 @llvm.cttz.i8(i8 %940, i1 true)
+  %944 = zext nneg i8 %943 to i64
+  %945 = or disjoint i64 %931, %944
+  br label %949
+946:
+  %947 = add nuw nsw i64 %931, 8
+  %948 = icmp samesign ult i64 %947, %861
+  br i1 %948, label %930, label %949
+949:
+  %950 = phi i64 [ %945, %942 ], [ %947, %946 ]
+  %951 = icmp slt i64 %950, %861
+  br i1 %951, label %879, label %877
+952:
+  %953 = phi i64 [ %678, %673 ], [ %908, %906 ], [ %929, %927 ], [ %752, %751 ], [ %869, %867 ], [ %878, %877 ]
+  %954 = freeze i64 %953
+  %955 = icmp slt i64 %954, 0
+  %956 = select i1 %955, i64 258, i64 2
+  br label %957
+957:
+  %958 = phi i64 [ %956, %952 ], [ 2, %665 ], [ 2, %883 ]
+  %959 = load i64, ptr %13, align 8
+  %960 = icmp eq i64 %959, 0
+  br i1 %960, label %961, label %964
+961:
+  store i64 %644, ptr %656, align 8
+  %962 = shl nuw nsw i64 %958, 32
+  %963 = or disjoint i64 %962, 82
+  store i64 %963, ptr %654, align 8
+  br label %964
+964:
+  %965 = phi i64 [ %662, %642 ], [ %958, %961 ], [ %958, %957 ]
+  %966 = icmp eq i64 %965, 258
+  br i1 %966, label %970, label %976
+967:
+  %968 = phi i64 [ %368, %363 ], [ %598, %596 ], [ %619, %617 ], [ %442, %441 ], [ %559, %557 ], [ %568, %567 ]
+  %969 = icmp sgt i64 %968, -1
+  br i1 %969, label %976, label %970
+970:
+  %971 = load i32, ptr %349, align 4
+  %972 = shl i64 %345, 2
+  %973 = add i64 %972, %2
+  %974 = inttoptr i64 %973 to ptr
+  store i32 %971, ptr %974, align 4
+  %975 = icmp sgt i64 %346, %342
+  br i1 %975, label %344, label %976
+976:
+  %977 = phi i64 [ %334, %333 ], [ %345, %573 ], [ %345, %967 ], [ %346, %970 ], [ %345, %355 ], [ %345, %964 ]
+  %978 = shl i64 %977, 2
+  %979 = add i64 %978, %2
+  %980 = inttoptr i64 %979 to ptr
+  store i32 %339, ptr %980, align 4
+  %981 = icmp eq i64 %335, %11
+  br i1 %981, label %995, label %333
+982:
+  %983 = icmp slt i64 %988, %11
+  br i1 %983, label %984, label %1016
+984:
+  %985 = phi i64 [ %986, %982 ], [ %999, %997 ]
+  %986 = phi i64 [ %985, %982 ], [ %2, %997 ]
+  %987 = phi i64 [ %988, %982 ], [ 12, %997 ]
+  %988 = shl nsw i64 %987, 1
+  %989 = srem i64 %11, %988
+  %990 = icmp ne i64 %989, 0
+  %991 = sdiv i64 %11, %988
+  %992 = zext i1 %990 to i64
+  %993 = add nsw i64 %991, %992
+  %994 = icmp sgt i64 %993, 0
+  br i1 %994, label %1000, label %982
+995:
+  %996 = icmp sgt i64 %11, 12
+  br i1 %996, label %997, label %1016
+997:
+  %998 = and i64 %10, -4
+  %999 = add nsw i64 %998, %2
+  br label %984
+1000:
+  %1001 = phi i64 [ %1003, %1000 ], [ %993, %984 ]
+  %1002 = phi i64 [ %1004, %1000 ], [ 0, %984 ]
+  %1003 = add nsw i64 %1001, -1
+  %1004 = add i64 %1002, %988
+  %1005 = add nsw i64 %1002, %987
+  %1006 = tail call i64 @llvm.smin.i64(i64 %11, i64 %1005)
+  %1007 = shl nsw i64 %1006, 2
+  %1008 = add nsw i64 %1007, %986
+  %1009 = tail call i64 @llvm.smin.i64(i64 %11, i64 %1004)
+  %1010 = shl nsw i64 %1009, 2
+  %1011 = add nsw i64 %1010, %986
+  %1012 = shl nsw i64 %1002, 2
+  %1013 = add nsw i64 %1012, %986
+  %1014 = add nsw i64 %1012, %985
+  call fastcc void @merge_items_4(ptr %6, i64 %1, i64 %1013, i64 %1008, i64 %1008, i64 %1011, i64 %1014)
+  %1015 = icmp samesign ugt i64 %1001, 1
+  br i1 %1015, label %1000, label %982
+1016:
+  %1017 = phi i64 [ %2, %323 ], [ %2, %325 ], [ %2, %995 ], [ %985, %982 ], [ %2, %315 ]
+  %1018 = icmp eq i64 %3, 0
+  br i1 %1018, label %1020, label %1019
+1019:
+  store i64 %14, ptr %13, align 8
+  br label %1020
+1020:
+  %1021 = icmp slt i64 %11, 1
+  br i1 %1021, label %1049, label %1022
+1022:
+  %1023 = add i64 %2, -4
+  br label %1038
+1024:
+  %1025 = shl i64 %1039, 2
+  %1026 = add i64 %1023, %1025
+  %1027 = inttoptr i64 %1026 to ptr
+  %1028 = load i32, ptr %1027, align 4
+  %1029 = icmp eq i32 %1028, %1045
+  br i1 %1029, label %1035, label %1030
+1030:
+  %1031 = phi i64 [ %1025, %1024 ], [ 0, %1038 ]
+  %1032 = add i64 %1031, %2
+  %1033 = inttoptr i64 %1032 to ptr
+  store i32 %1045, ptr %1033, align 4
+  %1034 = add nsw i64 %1039, 1
+  br label %1035
+1035:
+  %1036 = phi i64 [ %1034, %1030 ], [ %1039, %1024 ]
+  %1037 = icmp eq i64 %1041, %11
+  br i1 %1037, label %1047, label %1038
+1038:
+  %1039 = phi i64 [ 0, %1022 ], [ %1036, %1035 ]
+  %1040 = phi i64 [ 0, %1022 ], [ %1041, %1035 ]
+  %1041 = add nuw nsw i64 %1040, 1
+  %1042 = shl i64 %1040, 2
+  %1043 = add i64 %1042, %1017
+  %1044 = inttoptr i64 %1043 to ptr
+  %1045 = load i32, ptr %1044, align 4
+  %1046 = icmp eq i64 %1039, 0
+  br i1 %1046, label %1030, label %1024
+1047:
+  %1048 = shl nsw i64 %1036, 2
+  br label %1049
+1049:
+  %1050 = phi i64 [ 0, %1020 ], [ %1048, %1047 ]
+  %1051 = add nsw i64 %1050, %2
+  store i64 %1051, ptr %8, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @8(ptr %5, i64 %1, i64 %2, i64 0)
-  %739 = load i64, ptr %5, align 8
-  store i64 %739, ptr %0, align 8
+  call fastcc void @intern_5(ptr %5, i64 %1, i64 %2, i64 0)
+  %1052 = load i64, ptr %5, align 8
+  store i64 %1052, ptr %0, align 8
   ret void
 }
-define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @intern_distinct_3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = icmp slt i64 %4, 1
   br i1 %7, label %35, label %8
@@ -3662,12 +4042,12 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %39 = inttoptr i64 %38 to ptr
   store i64 %37, ptr %39, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @8(ptr %6, i64 %1, i64 %2, i64 0)
+  call fastcc void @intern_5(ptr %6, i64 %1, i64 %2, i64 0)
   %40 = load i64, ptr %6, align 8
   store i64 %40, ptr %0, align 8
   ret void
 }
-define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @merge_items_4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = icmp slt i64 %2, %3
   %9 = icmp slt i64 %4, %5
   %10 = select i1 %8, i1 true, i1 %9
@@ -4473,7 +4853,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %668, ptr %0, align 8
   ret void
 }
-define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @intern_5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 32
@@ -4682,7 +5062,7 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %184, label %187, label %185
 185:
   store i64 0, ptr %5, align 8
-  call fastcc void @9(ptr %5, i64 %27, i64 %183, i64 %2, i64 %14, i64 %3, i64 %336)
+  call fastcc void @write_object_6(ptr %5, i64 %27, i64 %183, i64 %2, i64 %14, i64 %3, i64 %336)
   %186 = load i64, ptr %5, align 8
   br label %187
 187:
@@ -4715,7 +5095,7 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %212, label %218, label %213
 213:
   store i64 0, ptr %6, align 8
-  call fastcc void @9(ptr %6, i64 %27, i64 %202, i64 %2, i64 %14, i64 %3, i64 %336)
+  call fastcc void @write_object_6(ptr %6, i64 %27, i64 %202, i64 %2, i64 %14, i64 %3, i64 %336)
   %214 = load i64, ptr %6, align 8
   store atomic i64 %203, ptr %196 release, align 8
   br label %215
@@ -4957,7 +5337,7 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %416 = icmp eq i64 %366, 0
   br i1 %416, label %21, label %286
 }
-define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @write_object_6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
   %9 = icmp eq i64 %5, 0
   br i1 %9, label %10, label %108
@@ -5254,7 +5634,7 @@ declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define i64 @make_set(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @5(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @intern_set_2(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -5285,14 +5665,14 @@ define i64 @make_subset(i64 %0, i64 %1, i64 %2) nounwind {
   br label %26
 24:
   store i64 0, ptr %4, align 8
-  call fastcc void @8(ptr %4, i64 %0, i64 %1, i64 0)
+  call fastcc void @intern_5(ptr %4, i64 %0, i64 %1, i64 0)
   %25 = load i64, ptr %4, align 8
   br label %26
 26:
   %27 = phi i64 [ %25, %24 ], [ %2, %23 ]
   ret i64 %27
 }
-define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @make_interval_7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   store i64 0, ptr %5, align 8
   %6 = shl i64 %3, 32
@@ -5533,7 +5913,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 200:
   %201 = phi ptr [ %270, %268 ], [ %274, %285 ]
   store i64 0, ptr %5, align 8
-  call fastcc void @8(ptr %5, i64 %1, i64 %241, i64 0)
+  call fastcc void @intern_5(ptr %5, i64 %1, i64 %241, i64 0)
   %202 = load i64, ptr %5, align 8
   %203 = load i64, ptr %201, align 8
   %204 = icmp eq i64 %203, 0
@@ -5651,11 +6031,11 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 define i64 @interval(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @10(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @make_interval_7(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
-define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @insert_element_8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -5712,7 +6092,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %49 = inttoptr i64 %48 to ptr
   %50 = load i64, ptr %49, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @4(ptr %5, i64 %1, i64 %21, i64 %25, i64 %3)
+  call fastcc void @count_smaller_1(ptr %5, i64 %1, i64 %21, i64 %25, i64 %3)
   %51 = load i64, ptr %5, align 8
   store i64 %50, ptr %49, align 8
   %52 = icmp slt i64 %51, %25
@@ -5773,7 +6153,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %99 = lshr i32 %98, 1
   %100 = zext nneg i32 %99 to i64
   store i64 0, ptr %6, align 8
-  call fastcc void @4(ptr %6, i64 %1, i64 %96, i64 %100, i64 %3)
+  call fastcc void @count_smaller_1(ptr %6, i64 %1, i64 %96, i64 %100, i64 %3)
   %101 = load i64, ptr %6, align 8
   %102 = add i64 %1, 48
   %103 = inttoptr i64 %102 to ptr
@@ -5819,7 +6199,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %137 = add nsw i64 %115, %136
   store i64 %137, ptr %103, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @8(ptr %7, i64 %1, i64 %104, i64 0)
+  call fastcc void @intern_5(ptr %7, i64 %1, i64 %104, i64 0)
   %138 = load i64, ptr %7, align 8
   %139 = add i64 %1, 40
   %140 = inttoptr i64 %139 to ptr
@@ -5850,7 +6230,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 define i64 @insert(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @11(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @insert_element_8(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -5936,7 +6316,7 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %72 = inttoptr i64 %71 to ptr
   %73 = load i64, ptr %72, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @4(ptr %4, i64 %0, i64 %44, i64 %48, i64 %2)
+  call fastcc void @count_smaller_1(ptr %4, i64 %0, i64 %44, i64 %48, i64 %2)
   %74 = load i64, ptr %4, align 8
   store i64 %73, ptr %72, align 8
   %75 = icmp slt i64 %74, %48
@@ -6808,7 +7188,7 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %788 = load i64, ptr %40, align 8
   %789 = or disjoint i64 %42, 8
   %790 = add i64 %789, %788
-  call fastcc void @4(ptr %5, i64 %0, i64 %790, i64 %130, i64 %2)
+  call fastcc void @count_smaller_1(ptr %5, i64 %0, i64 %790, i64 %130, i64 %2)
   br label %802
 791:
   %792 = phi i64 [ %41, %89 ], [ %85, %92 ]
@@ -6875,7 +7255,7 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %843 = add nsw i64 %842, %812
   store i64 %843, ptr %797, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @8(ptr %6, i64 %0, i64 %798, i64 0)
+  call fastcc void @intern_5(ptr %6, i64 %0, i64 %798, i64 0)
   %844 = load i64, ptr %6, align 8
   %845 = add i64 %0, 40
   %846 = inttoptr i64 %845 to ptr
@@ -6906,7 +7286,7 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %865 = phi i64 [ %1, %807 ], [ %27, %3 ], [ 0, %33 ], [ %1, %802 ], [ %844, %841 ], [ %844, %861 ]
   ret i64 %865
 }
-define internal fastcc void @12(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @unite_9(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -7005,12 +7385,12 @@ define internal fastcc void @12(ptr noalias nonnull writeonly initializes((0, 8)
   %89 = shl nuw nsw i64 %88, 2
   %90 = add nsw i64 %89, %86
   store i64 0, ptr %6, align 8
-  call fastcc void @7(ptr %6, i64 %1, i64 %81, i64 %85, i64 %86, i64 %90, i64 %80)
+  call fastcc void @merge_items_4(ptr %6, i64 %1, i64 %81, i64 %85, i64 %86, i64 %90, i64 %80)
   %91 = load i64, ptr %6, align 8
   %92 = sub nsw i64 %91, %80
   %93 = ashr i64 %92, 2
   store i64 0, ptr %7, align 8
-  call fastcc void @6(ptr %7, i64 %1, i64 %80, i64 %80, i64 %93)
+  call fastcc void @intern_distinct_3(ptr %7, i64 %1, i64 %80, i64 %80, i64 %93)
   %94 = load i64, ptr %7, align 8
   %95 = add i64 %1, 40
   %96 = inttoptr i64 %95 to ptr
@@ -7026,7 +7406,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly initializes((0, 8)
   %104 = load i32, ptr %103, align 4
   %105 = zext i32 %104 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @11(ptr %5, i64 %1, i64 %32, i64 %105)
+  call fastcc void @insert_element_8(ptr %5, i64 %1, i64 %32, i64 %105)
   %106 = load i64, ptr %5, align 8
   br label %40
 107:
@@ -7038,11 +7418,11 @@ define internal fastcc void @12(ptr noalias nonnull writeonly initializes((0, 8)
 }
 define i64 @union(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
-  call fastcc void @12(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @unite_9(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
-define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @select_elements_10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
   %8 = alloca i64, align 8
@@ -7938,7 +8318,7 @@ define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 749:
   %750 = load i64, ptr %50, align 8
   %751 = add i64 %69, %750
-  call fastcc void @4(ptr %7, i64 %1, i64 %751, i64 %105, i64 %774)
+  call fastcc void @count_smaller_1(ptr %7, i64 %1, i64 %751, i64 %105, i64 %774)
   br label %753
 752:
   br i1 %70, label %763, label %754
@@ -7954,7 +8334,7 @@ define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 758:
   %759 = phi ptr [ %60, %58 ], [ %66, %763 ]
   store i64 0, ptr %8, align 8
-  call fastcc void @8(ptr %8, i64 %1, i64 %48, i64 0)
+  call fastcc void @intern_5(ptr %8, i64 %1, i64 %48, i64 0)
   %760 = load i64, ptr %8, align 8
   %761 = load i64, ptr %759, align 8
   %762 = icmp eq i64 %761, 0
@@ -8006,7 +8386,7 @@ define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 801:
   %802 = load i64, ptr %66, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @4(ptr %6, i64 %1, i64 %776, i64 %780, i64 %774)
+  call fastcc void @count_smaller_1(ptr %6, i64 %1, i64 %776, i64 %780, i64 %774)
   %803 = load i64, ptr %6, align 8
   store i64 %802, ptr %66, align 8
   %804 = icmp slt i64 %803, %780
@@ -8040,14 +8420,14 @@ define internal fastcc void @13(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 define i64 @intersection(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @13(ptr %4, i64 %0, i64 %1, i64 %2, i64 34)
+  call fastcc void @select_elements_10(ptr %4, i64 %0, i64 %1, i64 %2, i64 34)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
 define i64 @difference(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @13(ptr %4, i64 %0, i64 %1, i64 %2, i64 38)
+  call fastcc void @select_elements_10(ptr %4, i64 %0, i64 %1, i64 %2, i64 38)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -8920,7 +9300,7 @@ define i64 @is_subset(i64 %0, i64 %1, i64 %2) nounwind {
   %718 = load i64, ptr %16, align 8
   %719 = add i64 %25, 8
   %720 = add i64 %719, %718
-  call fastcc void @4(ptr %5, i64 %0, i64 %720, i64 %65, i64 %729)
+  call fastcc void @count_smaller_1(ptr %5, i64 %0, i64 %720, i64 %65, i64 %729)
   br label %773
 721:
   %722 = add nuw nsw i64 %29, 1
@@ -8965,7 +9345,7 @@ define i64 @is_subset(i64 %0, i64 %1, i64 %2) nounwind {
 756:
   %757 = load i64, ptr %27, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @4(ptr %4, i64 %0, i64 %731, i64 %735, i64 %729)
+  call fastcc void @count_smaller_1(ptr %4, i64 %0, i64 %731, i64 %735, i64 %729)
   %758 = load i64, ptr %4, align 8
   store i64 %757, ptr %27, align 8
   %759 = icmp slt i64 %758, %735
@@ -9469,7 +9849,7 @@ define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %400 = add nsw i64 %399, %51
   store i64 %400, ptr %50, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @8(ptr %6, i64 %0, i64 %51, i64 0)
+  call fastcc void @intern_5(ptr %6, i64 %0, i64 %51, i64 0)
   %401 = load i64, ptr %6, align 8
   %402 = load i64, ptr %73, align 8
   %403 = icmp eq i64 %402, 0
@@ -9536,7 +9916,7 @@ define i64 @flatten(i64 %0, i64 %1) nounwind {
   br i1 %42, label %61, label %65
 43:
   store i64 0, ptr %3, align 8
-  call fastcc void @5(ptr %3, i64 %0, i64 %14, i64 0)
+  call fastcc void @intern_set_2(ptr %3, i64 %0, i64 %14, i64 0)
   %44 = load i64, ptr %3, align 8
   br label %77
 45:
@@ -9580,7 +9960,7 @@ define i64 @flatten(i64 %0, i64 %1) nounwind {
   %78 = phi i64 [ %44, %43 ], [ 0, %27 ], [ 0, %6 ]
   ret i64 %78
 }
-define internal fastcc void @14(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @push_subsets_11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = add i64 %1, 32
   %7 = inttoptr i64 %6 to ptr
@@ -9610,7 +9990,7 @@ define internal fastcc void @14(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br i1 %23, label %29, label %45
 29:
   store i64 0, ptr %5, align 8
-  call fastcc void @8(ptr %5, i64 %1, i64 %27, i64 0)
+  call fastcc void @intern_5(ptr %5, i64 %1, i64 %27, i64 0)
   %30 = load i64, ptr %5, align 8
   %31 = load i64, ptr %22, align 8
   %32 = trunc i64 %30 to i32
@@ -9730,7 +10110,7 @@ define i64 @powerset(i64 %0, i64 %1) nounwind {
   br label %61
 55:
   store i64 0, ptr %4, align 8
-  call fastcc void @8(ptr %4, i64 %0, i64 %52, i64 0)
+  call fastcc void @intern_5(ptr %4, i64 %0, i64 %52, i64 0)
   %56 = load i64, ptr %4, align 8
   %57 = add i64 %0, 40
   %58 = inttoptr i64 %57 to ptr
@@ -9740,7 +10120,7 @@ define i64 @powerset(i64 %0, i64 %1) nounwind {
 61:
   %62 = phi i64 [ 0, %48 ], [ %63, %61 ]
   %63 = add nuw nsw i64 %62, 1
-  call fastcc void @14(ptr %3, i64 %0, i64 %1, i64 %62)
+  call fastcc void @push_subsets_11(ptr %3, i64 %0, i64 %1, i64 %62)
   %64 = icmp eq i64 %63, %54
   br i1 %64, label %55, label %61
 65:
@@ -9833,7 +10213,7 @@ define i64 @subsets_of_size(i64 %0, i64 %1, i64 %2) nounwind {
   br label %94
 71:
   store i64 0, ptr %5, align 8
-  call fastcc void @8(ptr %5, i64 %0, i64 %56, i64 0)
+  call fastcc void @intern_5(ptr %5, i64 %0, i64 %56, i64 0)
   %72 = load i64, ptr %5, align 8
   %73 = add i64 %0, 40
   %74 = inttoptr i64 %73 to ptr
@@ -9856,7 +10236,7 @@ define i64 @subsets_of_size(i64 %0, i64 %1, i64 %2) nounwind {
   %89 = icmp sgt i64 %88, 16777216
   br i1 %89, label %66, label %61
 90:
-  call fastcc void @14(ptr %4, i64 %0, i64 %2, i64 %57)
+  call fastcc void @push_subsets_11(ptr %4, i64 %0, i64 %2, i64 %57)
   br label %71
 91:
   store i64 %7, ptr %22, align 8
@@ -9868,7 +10248,7 @@ define i64 @subsets_of_size(i64 %0, i64 %1, i64 %2) nounwind {
   %95 = phi i64 [ %28, %9 ], [ 0, %66 ], [ 0, %46 ], [ %72, %71 ], [ %72, %91 ]
   ret i64 %95
 }
-define internal fastcc void @15(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @enumerate_functions_12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 48
@@ -9930,7 +10310,7 @@ define internal fastcc void @15(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 50:
   %51 = phi i64 [ %41, %40 ], [ %44, %120 ]
   store i64 0, ptr %6, align 8
-  call fastcc void @8(ptr %6, i64 %1, i64 %51, i64 0)
+  call fastcc void @intern_5(ptr %6, i64 %1, i64 %51, i64 0)
   %52 = load i64, ptr %6, align 8
   store i64 %2, ptr %8, align 8
   br label %53
@@ -10016,7 +10396,7 @@ define internal fastcc void @15(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %121 = add nsw i64 %78, %49
   store i64 %121, ptr %8, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @8(ptr %5, i64 %1, i64 %78, i64 %3)
+  call fastcc void @intern_5(ptr %5, i64 %1, i64 %78, i64 %3)
   %122 = load i64, ptr %5, align 8
   %123 = load i64, ptr %8, align 8
   %124 = trunc i64 %122 to i32
@@ -10030,7 +10410,7 @@ define internal fastcc void @15(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 define i64 @product(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @15(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @enumerate_functions_12(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -10092,7 +10472,7 @@ define i64 @function_set(i64 %0, i64 %1, i64 %2) nounwind {
   br label %59
 53:
   store i64 0, ptr %4, align 8
-  call fastcc void @15(ptr %4, i64 %0, i64 %40, i64 %1)
+  call fastcc void @enumerate_functions_12(ptr %4, i64 %0, i64 %40, i64 %1)
   %54 = load i64, ptr %4, align 8
   %55 = add i64 %0, 40
   %56 = inttoptr i64 %55 to ptr
@@ -10133,14 +10513,14 @@ define i64 @make_function(i64 %0, i64 %1, i64 %2) nounwind {
   br label %14
 12:
   store i64 0, ptr %4, align 8
-  call fastcc void @8(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @intern_5(ptr %4, i64 %0, i64 %1, i64 %2)
   %13 = load i64, ptr %4, align 8
   br label %14
 14:
   %15 = phi i64 [ 0, %9 ], [ %13, %12 ]
   ret i64 %15
 }
-define internal fastcc void @16(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2) nounwind {
+define internal fastcc void @intern_sequence_13(ptr noalias nonnull writeonly initializes((0, 8)) %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   %5 = alloca i64, align 8
   %6 = add i64 %1, 48
@@ -10151,7 +10531,7 @@ define internal fastcc void @16(ptr noalias nonnull writeonly initializes((0, 8)
   %11 = and i64 %10, 4294967294
   %12 = or disjoint i64 %11, 1
   store i64 0, ptr %5, align 8
-  call fastcc void @10(ptr %5, i64 %1, i64 3, i64 %12)
+  call fastcc void @make_interval_7(ptr %5, i64 %1, i64 3, i64 %12)
   %13 = add i64 %1, 40
   %14 = inttoptr i64 %13 to ptr
   %15 = load i64, ptr %14, align 8
@@ -10163,7 +10543,7 @@ define internal fastcc void @16(ptr noalias nonnull writeonly initializes((0, 8)
 18:
   %19 = load i64, ptr %5, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @8(ptr %4, i64 %1, i64 %2, i64 %19)
+  call fastcc void @intern_5(ptr %4, i64 %1, i64 %2, i64 %19)
   %20 = load i64, ptr %4, align 8
   br label %21
 21:
@@ -10182,7 +10562,7 @@ define i64 @make_sequence(i64 %0, i64 %1) nounwind {
   %10 = and i64 %9, 4294967294
   %11 = or disjoint i64 %10, 1
   store i64 0, ptr %4, align 8
-  call fastcc void @10(ptr %4, i64 %0, i64 3, i64 %11)
+  call fastcc void @make_interval_7(ptr %4, i64 %0, i64 3, i64 %11)
   %12 = add i64 %0, 40
   %13 = inttoptr i64 %12 to ptr
   %14 = load i64, ptr %13, align 8
@@ -10194,7 +10574,7 @@ define i64 @make_sequence(i64 %0, i64 %1) nounwind {
 17:
   %18 = load i64, ptr %4, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @8(ptr %3, i64 %0, i64 %1, i64 %18)
+  call fastcc void @intern_5(ptr %3, i64 %0, i64 %1, i64 %18)
   %19 = load i64, ptr %3, align 8
   br label %20
 20:
@@ -10242,7 +10622,7 @@ define i64 @pair(i64 %0, i64 %1, i64 %2) nounwind {
   %38 = add nsw i64 %32, 8
   store i64 %38, ptr %31, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @10(ptr %5, i64 %0, i64 3, i64 5)
+  call fastcc void @make_interval_7(ptr %5, i64 %0, i64 3, i64 5)
   %39 = add i64 %0, 40
   %40 = inttoptr i64 %39 to ptr
   %41 = load i64, ptr %40, align 8
@@ -10254,7 +10634,7 @@ define i64 @pair(i64 %0, i64 %1, i64 %2) nounwind {
 44:
   %45 = load i64, ptr %5, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @8(ptr %4, i64 %0, i64 %32, i64 %45)
+  call fastcc void @intern_5(ptr %4, i64 %0, i64 %32, i64 %45)
   %46 = load i64, ptr %4, align 8
   br label %47
 47:
@@ -10364,7 +10744,7 @@ define i64 @replace(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %83 = load i32, ptr %82, align 4
   %84 = zext i32 %83 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @8(ptr %5, i64 %0, i64 %47, i64 %84)
+  call fastcc void @intern_5(ptr %5, i64 %0, i64 %47, i64 %84)
   %85 = load i64, ptr %5, align 8
   br label %86
 86:
@@ -10470,7 +10850,7 @@ define i64 @singleton(i64 %0, i64 %1, i64 %2) nounwind {
   %35 = add nsw i64 %32, 4
   store i64 %35, ptr %31, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @8(ptr %5, i64 %0, i64 %32, i64 0)
+  call fastcc void @intern_5(ptr %5, i64 %0, i64 %32, i64 0)
   %36 = load i64, ptr %5, align 8
   %37 = load i64, ptr %31, align 8
   %38 = trunc i64 %2 to i32
@@ -10488,7 +10868,7 @@ define i64 @singleton(i64 %0, i64 %1, i64 %2) nounwind {
   br label %48
 46:
   store i64 0, ptr %4, align 8
-  call fastcc void @8(ptr %4, i64 %0, i64 %32, i64 %36)
+  call fastcc void @intern_5(ptr %4, i64 %0, i64 %32, i64 %36)
   %47 = load i64, ptr %4, align 8
   br label %48
 48:
@@ -10565,7 +10945,7 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   %55 = inttoptr i64 %54 to ptr
   %56 = load i32, ptr %55, align 4
   %57 = zext i32 %56 to i64
-  call fastcc void @12(ptr %6, i64 %0, i64 %51, i64 %57)
+  call fastcc void @unite_9(ptr %6, i64 %0, i64 %51, i64 %57)
   %58 = load i64, ptr %6, align 8
   %59 = add i64 %0, 40
   %60 = inttoptr i64 %59 to ptr
@@ -10628,7 +11008,7 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
 110:
   %111 = zext i32 %82 to i64
   store i64 0, ptr %4, align 8
-  call fastcc void @4(ptr %4, i64 %0, i64 %85, i64 %89, i64 %111)
+  call fastcc void @count_smaller_1(ptr %4, i64 %0, i64 %85, i64 %89, i64 %111)
   %112 = load i64, ptr %4, align 8
   store i64 0, ptr %60, align 8
   %113 = icmp slt i64 %112, %89
@@ -10737,7 +11117,7 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   %200 = load i32, ptr %199, align 4
   %201 = zext i32 %200 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @3(ptr %5, i64 %0, i64 %58, i64 %201)
+  call fastcc void @find_position_0(ptr %5, i64 %0, i64 %58, i64 %201)
   %202 = load i64, ptr %5, align 8
   %203 = load i64, ptr %65, align 8
   %204 = add nuw i64 %202, 7
@@ -10908,7 +11288,7 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   br label %346
 346:
   store i64 0, ptr %7, align 8
-  call fastcc void @8(ptr %7, i64 %0, i64 %66, i64 %58)
+  call fastcc void @intern_5(ptr %7, i64 %0, i64 %66, i64 %58)
   %347 = load i64, ptr %7, align 8
   %348 = load i64, ptr %60, align 8
   %349 = icmp eq i64 %348, 0
@@ -10979,7 +11359,7 @@ define i64 @image(i64 %0, i64 %1) nounwind {
   %30 = add nsw i64 %29, %14
   store i64 %30, ptr %13, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @5(ptr %3, i64 %0, i64 %14, i64 0)
+  call fastcc void @intern_set_2(ptr %3, i64 %0, i64 %14, i64 0)
   %31 = load i64, ptr %3, align 8
   br label %44
 32:
@@ -11073,7 +11453,7 @@ define i64 @append(i64 %0, i64 %1, i64 %2) nounwind {
   %65 = and i64 %64, 4294967294
   %66 = or disjoint i64 %65, 1
   store i64 0, ptr %5, align 8
-  call fastcc void @10(ptr %5, i64 %0, i64 3, i64 %66)
+  call fastcc void @make_interval_7(ptr %5, i64 %0, i64 3, i64 %66)
   %67 = add i64 %0, 40
   %68 = inttoptr i64 %67 to ptr
   %69 = load i64, ptr %68, align 8
@@ -11085,7 +11465,7 @@ define i64 @append(i64 %0, i64 %1, i64 %2) nounwind {
 72:
   %73 = load i64, ptr %5, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @8(ptr %4, i64 %0, i64 %50, i64 %73)
+  call fastcc void @intern_5(ptr %4, i64 %0, i64 %50, i64 %73)
   %74 = load i64, ptr %4, align 8
   br label %75
 75:
@@ -11529,7 +11909,7 @@ define i64 @concatenate(i64 %0, i64 %1, i64 %2) nounwind {
   %345 = shl nuw nsw i64 %344, 2
   %346 = add i64 %345, %300
   store i64 %346, ptr %299, align 8
-  call fastcc void @16(ptr %4, i64 %0, i64 %300)
+  call fastcc void @intern_sequence_13(ptr %4, i64 %0, i64 %300)
   %347 = load i64, ptr %4, align 8
   %348 = add i64 %0, 40
   %349 = inttoptr i64 %348 to ptr
@@ -11952,7 +12332,7 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %333 = and i64 %332, 4294967294
   %334 = or disjoint i64 %333, 1
   store i64 0, ptr %6, align 8
-  call fastcc void @10(ptr %6, i64 %0, i64 3, i64 %334)
+  call fastcc void @make_interval_7(ptr %6, i64 %0, i64 3, i64 %334)
   %335 = add i64 %0, 40
   %336 = inttoptr i64 %335 to ptr
   %337 = load i64, ptr %336, align 8
@@ -11964,7 +12344,7 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
 340:
   %341 = load i64, ptr %6, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @8(ptr %5, i64 %0, i64 %312, i64 %341)
+  call fastcc void @intern_5(ptr %5, i64 %0, i64 %312, i64 %341)
   %342 = load i64, ptr %5, align 8
   br label %343
 343:

@@ -1,8 +1,8 @@
-; made from 0d1a06263e2e48d2b06e9bd7ff3897c01ae81449818d4b113704d3892578400b
+; made from c0ea0632f6b0716f40c3114a8e3970e882a31c628caed012543be1af076d1686
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @1 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
-define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @choose_part_0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i8, align 1
   %7 = alloca i8, align 1
   %8 = alloca i64, align 8
@@ -97,7 +97,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %86
 86:
   store i64 0, ptr %12, align 8
-  call fastcc void @3(ptr %12, i64 %1, i64 %483, i64 %4)
+  call fastcc void @compare_1(ptr %12, i64 %1, i64 %483, i64 %4)
   %87 = load i64, ptr %12, align 8
   br label %413
 88:
@@ -228,7 +228,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %194, label %198, label %195
 195:
   store i64 0, ptr %10, align 8
-  call fastcc void @3(ptr %10, i64 %1, i64 %191, i64 %407)
+  call fastcc void @compare_1(ptr %10, i64 %1, i64 %191, i64 %407)
   %196 = load i64, ptr %10, align 8
   %197 = icmp sgt i64 %196, -1
   br label %232
@@ -257,7 +257,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %219, label %220, label %229
 220:
   store i64 0, ptr %11, align 8
-  call fastcc void @3(ptr %11, i64 %1, i64 %191, i64 %407)
+  call fastcc void @compare_1(ptr %11, i64 %1, i64 %191, i64 %407)
   %221 = load i64, ptr %11, align 8
   %222 = icmp slt i64 %221, 0
   %223 = select i1 %222, i64 258, i64 2
@@ -383,7 +383,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %322, label %326, label %323
 323:
   store i64 0, ptr %8, align 8
-  call fastcc void @3(ptr %8, i64 %1, i64 %319, i64 %252)
+  call fastcc void @compare_1(ptr %8, i64 %1, i64 %319, i64 %252)
   %324 = load i64, ptr %8, align 8
   %325 = icmp sgt i64 %324, -1
   br label %360
@@ -412,7 +412,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %347, label %348, label %357
 348:
   store i64 0, ptr %9, align 8
-  call fastcc void @3(ptr %9, i64 %1, i64 %319, i64 %252)
+  call fastcc void @compare_1(ptr %9, i64 %1, i64 %319, i64 %252)
   %349 = load i64, ptr %9, align 8
   %350 = icmp slt i64 %349, 0
   %351 = select i1 %350, i64 258, i64 2
@@ -452,7 +452,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %376, label %380, label %377
 377:
   store i8 0, ptr %13, align 1
-  call fastcc void @4(ptr %13, i64 %1, i64 %252)
+  call fastcc void @is_moved_string_2(ptr %13, i64 %1, i64 %252)
   %378 = load i8, ptr %13, align 1
   %379 = icmp eq i8 %378, 0
   br i1 %379, label %383, label %380
@@ -463,7 +463,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %383
 383:
   store i64 0, ptr %14, align 8
-  call fastcc void @3(ptr %14, i64 %1, i64 %407, i64 %252)
+  call fastcc void @compare_1(ptr %14, i64 %1, i64 %407, i64 %252)
   %384 = load i64, ptr %14, align 8
   br label %413
 385:
@@ -505,7 +505,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %463
 415:
   store i64 0, ptr %15, align 8
-  call fastcc void @3(ptr %15, i64 %1, i64 %483, i64 %4)
+  call fastcc void @compare_1(ptr %15, i64 %1, i64 %483, i64 %4)
   %416 = load i64, ptr %15, align 8
   br label %463
 417:
@@ -519,7 +519,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %423, label %427, label %424
 424:
   store i8 0, ptr %6, align 1
-  call fastcc void @4(ptr %6, i64 %1, i64 %4)
+  call fastcc void @is_moved_string_2(ptr %6, i64 %1, i64 %4)
   %425 = load i8, ptr %6, align 1
   %426 = icmp eq i8 %425, 0
   br i1 %426, label %460, label %459
@@ -554,7 +554,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %452 = load i32, ptr %451, align 4
   %453 = zext i32 %452 to i64
   store i8 0, ptr %7, align 1
-  call fastcc void @4(ptr %7, i64 %1, i64 %453)
+  call fastcc void @is_moved_string_2(ptr %7, i64 %1, i64 %453)
   %454 = load i8, ptr %7, align 1
   %455 = icmp ne i8 %454, 0
   %456 = or i1 %446, %455
@@ -603,7 +603,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %487, ptr %32, align 8
   br label %469
 }
-define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @compare_1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = icmp eq i64 %2, %3
   br i1 %5, label %85, label %6
 6:
@@ -970,7 +970,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %303 = add i64 %301, %209
   br label %212
 }
-define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+define internal fastcc void @is_moved_string_2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   %5 = and i64 %2, 255
   %6 = icmp eq i64 %5, 6
@@ -1043,7 +1043,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %65 = load i32, ptr %64, align 4
   %66 = zext i32 %65 to i64
   store i64 0, ptr %4, align 8
-  call fastcc void @3(ptr %4, i64 %1, i64 %66, i64 %2)
+  call fastcc void @compare_1(ptr %4, i64 %1, i64 %66, i64 %2)
   %67 = load i64, ptr %4, align 8
   %68 = icmp sgt i64 %67, -1
   %69 = add nsw i64 %61, 1
@@ -1078,11 +1078,11 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
 define i64 @find_part(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %0, i64 %1, i64 %2, i64 %3)
+  call fastcc void @choose_part_0(ptr %5, i64 %0, i64 %1, i64 %2, i64 %3)
   %6 = load i64, ptr %5, align 8
   ret i64 %6
 }
-define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
+define internal fastcc void @write_parts_3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = alloca i64, align 8
   %8 = alloca i64, align 8
   %9 = alloca i64, align 8
@@ -1126,7 +1126,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %40 = load i32, ptr %39, align 4
   %41 = zext i32 %40 to i64
   store i64 0, ptr %9, align 8
-  call fastcc void @2(ptr %9, i64 %1, i64 %2, i64 %3, i64 %41)
+  call fastcc void @choose_part_0(ptr %9, i64 %1, i64 %2, i64 %3, i64 %41)
   %42 = load i64, ptr %9, align 8
   %43 = icmp eq i64 %42, %150
   %44 = load i64, ptr %23, align 8
@@ -1184,7 +1184,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %88 = add nsw i64 %67, %87
   store i64 %88, ptr %146, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @6(ptr %7, i64 %1, i64 %67, i64 0)
+  call fastcc void @intern_4(ptr %7, i64 %1, i64 %67, i64 0)
   %89 = load i64, ptr %7, align 8
   %90 = icmp eq i64 %89, 0
   %91 = select i1 %21, i1 true, i1 %90
@@ -1215,7 +1215,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %111 = add nsw i64 %105, %87
   store i64 %111, ptr %146, align 8
   store i64 0, ptr %8, align 8
-  call fastcc void @6(ptr %8, i64 %1, i64 %67, i64 %89)
+  call fastcc void @intern_4(ptr %8, i64 %1, i64 %67, i64 %89)
   %112 = load i64, ptr %8, align 8
   br label %125
 113:
@@ -1281,7 +1281,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %167 = zext i1 %166 to i8
   br label %17
 }
-define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @intern_4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 32
@@ -1490,7 +1490,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %184, label %187, label %185
 185:
   store i64 0, ptr %5, align 8
-  call fastcc void @7(ptr %5, i64 %27, i64 %183, i64 %2, i64 %14, i64 %3, i64 %336)
+  call fastcc void @write_object_5(ptr %5, i64 %27, i64 %183, i64 %2, i64 %14, i64 %3, i64 %336)
   %186 = load i64, ptr %5, align 8
   br label %187
 187:
@@ -1523,7 +1523,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %212, label %218, label %213
 213:
   store i64 0, ptr %6, align 8
-  call fastcc void @7(ptr %6, i64 %27, i64 %202, i64 %2, i64 %14, i64 %3, i64 %336)
+  call fastcc void @write_object_5(ptr %6, i64 %27, i64 %202, i64 %2, i64 %14, i64 %3, i64 %336)
   %214 = load i64, ptr %6, align 8
   store atomic i64 %203, ptr %196 release, align 8
   br label %215
@@ -1765,7 +1765,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %416 = icmp eq i64 %366, 0
   br i1 %416, label %21, label %286
 }
-define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @write_object_5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
   %9 = icmp eq i64 %5, 0
   br i1 %9, label %10, label %108
@@ -2062,7 +2062,7 @@ declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define noundef i64 @split(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i8, align 1
   store i8 0, ptr %6, align 1
-  call fastcc void @5(ptr %6, i64 %0, i64 %1, i64 %2, i64 %3, i64 %4)
+  call fastcc void @write_parts_3(ptr %6, i64 %0, i64 %1, i64 %2, i64 %3, i64 %4)
   %7 = load i8, ptr %6, align 1
   %8 = icmp eq i8 %7, 0
   br i1 %8, label %9, label %30
@@ -2113,7 +2113,7 @@ define i64 @take_part(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   store i64 %20, ptr %7, align 8
   %21 = and i64 %2, 1
   store i8 0, ptr %5, align 1
-  call fastcc void @5(ptr %5, i64 %0, i64 %1, i64 %21, i64 %3, i64 %8)
+  call fastcc void @write_parts_3(ptr %5, i64 %0, i64 %1, i64 %21, i64 %3, i64 %8)
   %22 = load i8, ptr %5, align 1
   %23 = icmp eq i8 %22, 0
   store i64 %8, ptr %7, align 8
@@ -2130,7 +2130,7 @@ define i64 @take_part(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %32 = phi i64 [ %30, %24 ], [ 2, %4 ]
   ret i64 %32
 }
-define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @join_parts_6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %2, 4
@@ -2172,7 +2172,7 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %64
 36:
   store i64 0, ptr %5, align 8
-  call fastcc void @6(ptr %5, i64 %1, i64 %25, i64 0)
+  call fastcc void @intern_4(ptr %5, i64 %1, i64 %25, i64 0)
   %37 = load i64, ptr %5, align 8
   %38 = inttoptr i64 %2 to ptr
   %39 = load i32, ptr %38, align 4
@@ -2190,7 +2190,7 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %94
 49:
   store i64 0, ptr %6, align 8
-  call fastcc void @6(ptr %6, i64 %1, i64 %25, i64 %37)
+  call fastcc void @intern_4(ptr %6, i64 %1, i64 %25, i64 %37)
   %50 = load i64, ptr %6, align 8
   br label %11
 51:
@@ -2288,14 +2288,14 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 define i64 @join(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @8(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @join_parts_6(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
 define i64 @join_pushed(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @8(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @join_parts_6(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   %6 = add i64 %0, 48
   %7 = inttoptr i64 %6 to ptr
@@ -2770,23 +2770,23 @@ define i64 @equal_parts(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %414 = inttoptr i64 %413 to ptr
   %415 = load i32, ptr %414, align 4
   %416 = zext i32 %415 to i64
-  call fastcc void @3(ptr %5, i64 %0, i64 %412, i64 %416)
+  call fastcc void @compare_1(ptr %5, i64 %0, i64 %412, i64 %416)
   br label %442
 417:
   br i1 %191, label %418, label %420
 418:
-  call fastcc void @3(ptr %6, i64 %0, i64 %283, i64 %404)
+  call fastcc void @compare_1(ptr %6, i64 %0, i64 %283, i64 %404)
   br label %442
 419:
   br i1 %170, label %442, label %420
 420:
   store i64 0, ptr %7, align 8
-  call fastcc void @8(ptr %7, i64 %0, i64 %1, i64 %3)
+  call fastcc void @join_parts_6(ptr %7, i64 %0, i64 %1, i64 %3)
   %421 = load i64, ptr %7, align 8
   store i64 0, ptr %8, align 8
-  call fastcc void @8(ptr %8, i64 %0, i64 %2, i64 %3)
+  call fastcc void @join_parts_6(ptr %8, i64 %0, i64 %2, i64 %3)
   %422 = load i64, ptr %8, align 8
-  call fastcc void @3(ptr %9, i64 %0, i64 %421, i64 %422)
+  call fastcc void @compare_1(ptr %9, i64 %0, i64 %421, i64 %422)
   br label %442
 423:
   %424 = phi i64 [ %438, %423 ], [ 0, %172 ]

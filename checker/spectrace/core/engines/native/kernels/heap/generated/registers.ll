@@ -1,4 +1,4 @@
-; made from 3ef7d342fab040cc88e73435da3c8217b6f7f51ee544da22838159f49c37dde5
+; made from dfd93e77754ad96e67b479423187a76ff3af3f86c5e1bc502d278d9a98eadf62
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1
@@ -34,7 +34,7 @@ define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %29 = phi i64 [ %27, %20 ], [ 1, %16 ]
   ret i64 %29
 }
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+define internal fastcc void @intern_sequence_0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   %5 = alloca i64, align 8
   %6 = add i64 %1, 48
@@ -79,7 +79,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   br label %67
 42:
   store i64 0, ptr %4, align 8
-  call fastcc void @1(ptr %4, i64 %1, i64 %8, i64 0)
+  call fastcc void @intern_1(ptr %4, i64 %1, i64 %8, i64 0)
   %43 = load i64, ptr %52, align 8
   %44 = icmp eq i64 %43, 0
   br i1 %44, label %63, label %67
@@ -126,7 +126,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   br label %76
 74:
   store i64 0, ptr %5, align 8
-  call fastcc void @1(ptr %5, i64 %1, i64 %2, i64 %70)
+  call fastcc void @intern_1(ptr %5, i64 %1, i64 %2, i64 %70)
   %75 = load i64, ptr %5, align 8
   br label %76
 76:
@@ -134,7 +134,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   store i64 %77, ptr %0, align 8
   ret void
 }
-define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @intern_1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 32
@@ -343,7 +343,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %184, label %187, label %185
 185:
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %27, i64 %183, i64 %2, i64 %14, i64 %3, i64 %336)
+  call fastcc void @write_object_2(ptr %5, i64 %27, i64 %183, i64 %2, i64 %14, i64 %3, i64 %336)
   %186 = load i64, ptr %5, align 8
   br label %187
 187:
@@ -376,7 +376,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %212, label %218, label %213
 213:
   store i64 0, ptr %6, align 8
-  call fastcc void @2(ptr %6, i64 %27, i64 %202, i64 %2, i64 %14, i64 %3, i64 %336)
+  call fastcc void @write_object_2(ptr %6, i64 %27, i64 %202, i64 %2, i64 %14, i64 %3, i64 %336)
   %214 = load i64, ptr %6, align 8
   store atomic i64 %203, ptr %196 release, align 8
   br label %215
@@ -618,7 +618,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %416 = icmp eq i64 %366, 0
   br i1 %416, label %21, label %286
 }
-define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @write_object_2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
   %9 = icmp eq i64 %5, 0
   br i1 %9, label %10, label %108
@@ -1021,7 +1021,7 @@ define i64 @get_register(i64 %0, i64 %1) nounwind {
   %97 = add i64 %52, %96
   store i64 %97, ptr %51, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @0(ptr %3, i64 %0, i64 %52)
+  call fastcc void @intern_sequence_0(ptr %3, i64 %0, i64 %52)
   %98 = load i64, ptr %3, align 8
   %99 = icmp eq i64 %98, 0
   br i1 %99, label %101, label %100
@@ -1246,7 +1246,7 @@ define i64 @append_to_register(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %29 = add nsw i64 %8, 12
   store i64 %29, ptr %7, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @0(ptr %5, i64 %0, i64 %8)
+  call fastcc void @intern_sequence_0(ptr %5, i64 %0, i64 %8)
   %30 = load i64, ptr %5, align 8
   %31 = and i64 %2, -4294967296
   %32 = add nsw i64 %31, 4294967296

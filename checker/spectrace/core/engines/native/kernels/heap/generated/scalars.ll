@@ -1,4 +1,4 @@
-; made from 11946e1d4f2afd1e79c90374b23ce4a9cb8067ff62775d135f938901ba45725b
+; made from 8719b38533e8cb27b3bebb2a78ceff79b2a4155fa8f788f0d0274aa6cf624ffa
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 @0 = private constant [4 x i64] [i64 297750249798, i64 1163219540, i64 435728179558, i64 1702195828], align 8
 @1 = private constant [6 x i64] [i64 34, i64 92, i64 110, i64 116, i64 114, i64 102], align 8
@@ -7,7 +7,7 @@
 @4 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @5 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
 @6 = private constant [7 x i64] [i64 5, i64 2, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
-define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @find_rank_0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = shl i64 %3, 32
   %6 = xor i64 %5, -7046029254386353131
   %7 = icmp slt i64 %3, 4
@@ -205,7 +205,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 define i64 @rank_atom(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @7(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @find_rank_0(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -389,7 +389,7 @@ define i64 @calculate_any(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %143 = inttoptr i64 %142 to ptr
   %144 = load i64, ptr %143, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @7(ptr %5, i64 %144, i64 %132, i64 1)
+  call fastcc void @find_rank_0(ptr %5, i64 %144, i64 %132, i64 1)
   %145 = load i64, ptr %5, align 8
   %146 = icmp sgt i64 %145, -1
   br i1 %146, label %147, label %150
@@ -472,7 +472,7 @@ define i64 @calculate_any(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %206 = phi i64 [ %47, %46 ], [ %204, %202 ], [ 0, %109 ], [ 0, %17 ], [ %128, %125 ], [ %149, %147 ], [ 0, %150 ], [ 0, %129 ]
   ret i64 %206
 }
-define internal fastcc i32 @8(ptr noalias nonnull writeonly %0, ptr noalias nonnull writeonly %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc i32 @push_text_1(ptr noalias nonnull writeonly %0, ptr noalias nonnull writeonly %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca ptr, align 8
   %7 = alloca ptr, align 8
   %8 = alloca ptr, align 8
@@ -578,7 +578,7 @@ define internal fastcc i32 @8(ptr noalias nonnull writeonly %0, ptr noalias nonn
   %93 = load i32, ptr %92, align 4
   %94 = zext i32 %93 to i64
   %95 = add nsw i64 %90, 40
-  %96 = call fastcc i32 @9(ptr %6, i64 %2, i64 %95, i64 %94, i64 %78)
+  %96 = call fastcc i32 @push_characters_2(ptr %6, i64 %2, i64 %95, i64 %94, i64 %78)
   %97 = icmp eq i32 %96, 0
   br i1 %97, label %360, label %359
 98:
@@ -768,7 +768,7 @@ define internal fastcc i32 @8(ptr noalias nonnull writeonly %0, ptr noalias nonn
   %249 = icmp eq i64 %242, %231
   br i1 %249, label %253, label %239
 250:
-  %251 = call fastcc i32 @8(ptr %8, ptr %9, i64 %2, i64 %411, i64 0)
+  %251 = call fastcc i32 @push_text_1(ptr %8, ptr %9, i64 %2, i64 %411, i64 0)
   %252 = icmp eq i32 %251, 0
   br i1 %252, label %253, label %413
 253:
@@ -793,7 +793,7 @@ define internal fastcc i32 @8(ptr noalias nonnull writeonly %0, ptr noalias nonn
   %267 = load i64, ptr %20, align 8
   %268 = sub nsw i64 %267, %412
   %269 = ashr i64 %268, 2
-  %270 = call fastcc i32 @9(ptr %7, i64 %2, i64 %412, i64 %269, i64 34)
+  %270 = call fastcc i32 @push_characters_2(ptr %7, i64 %2, i64 %412, i64 %269, i64 34)
   %271 = icmp eq i32 %270, 0
   br i1 %271, label %272, label %415
 272:
@@ -994,7 +994,7 @@ define internal fastcc i32 @8(ptr noalias nonnull writeonly %0, ptr noalias nonn
   %421 = inttoptr i64 %420 to ptr
   %422 = load i32, ptr %421, align 4
   %423 = zext i32 %422 to i64
-  %424 = call fastcc i32 @8(ptr %10, ptr %11, i64 %2, i64 %423, i64 %4)
+  %424 = call fastcc i32 @push_text_1(ptr %10, ptr %11, i64 %2, i64 %423, i64 %4)
   %425 = icmp eq i32 %424, 0
   br i1 %425, label %201, label %426
 426:
@@ -1006,7 +1006,7 @@ define internal fastcc i32 @8(ptr noalias nonnull writeonly %0, ptr noalias nonn
   br label %310
 }
 declare ptr @llvm.frameaddress.p0(i32 immarg)
-define internal fastcc i32 @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc i32 @push_characters_2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = freeze i64 %3
   %7 = icmp eq i64 %4, 0
   br i1 %7, label %50, label %8
@@ -1112,7 +1112,7 @@ define i64 @to_string(i64 %0, i64 %1) nounwind {
   %6 = add i64 %0, 48
   %7 = inttoptr i64 %6 to ptr
   %8 = load i64, ptr %7, align 8
-  %9 = call fastcc i32 @8(ptr %4, ptr %5, i64 %0, i64 %1, i64 0)
+  %9 = call fastcc i32 @push_text_1(ptr %4, ptr %5, i64 %0, i64 %1, i64 0)
   %10 = icmp eq i32 %9, 0
   br i1 %10, label %11, label %41
 11:
@@ -1143,7 +1143,7 @@ define i64 @to_string(i64 %0, i64 %1) nounwind {
   %31 = inttoptr i64 %30 to ptr
   %32 = load i64, ptr %31, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @7(ptr %3, i64 %32, i64 %8, i64 %28)
+  call fastcc void @find_rank_0(ptr %3, i64 %32, i64 %8, i64 %28)
   %33 = load i64, ptr %3, align 8
   %34 = icmp sgt i64 %33, -1
   br i1 %34, label %35, label %38
@@ -1160,7 +1160,7 @@ define i64 @to_string(i64 %0, i64 %1) nounwind {
   %42 = phi i64 [ undef, %2 ], [ %37, %35 ], [ 0, %38 ], [ 0, %20 ]
   ret i64 %42
 }
-define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+define internal fastcc void @alphabetise_3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
@@ -1242,7 +1242,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br i1 %72, label %574, label %73
 73:
   store i64 0, ptr %4, align 8
-  call fastcc void @10(ptr %4, i64 %1, i64 %70)
+  call fastcc void @alphabetise_3(ptr %4, i64 %1, i64 %70)
   %74 = load i64, ptr %4, align 8
   br label %574
 75:
@@ -1847,7 +1847,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br i1 %569, label %570, label %588
 570:
   store i64 0, ptr %7, align 8
-  call fastcc void @11(ptr %7, i64 %1, i64 %41, i64 %575)
+  call fastcc void @intern_4(ptr %7, i64 %1, i64 %41, i64 %575)
   %571 = load i64, ptr %7, align 8
   %572 = load i64, ptr %12, align 8
   %573 = icmp eq i64 %572, 0
@@ -1882,7 +1882,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %597 = load i32, ptr %596, align 4
   %598 = zext i32 %597 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @10(ptr %5, i64 %1, i64 %598)
+  call fastcc void @alphabetise_3(ptr %5, i64 %1, i64 %598)
   %599 = load i64, ptr %5, align 8
   %600 = load i64, ptr %43, align 8
   %601 = add i64 %586, %600
@@ -1918,7 +1918,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %627 = load i32, ptr %626, align 4
   %628 = zext i32 %627 to i64
   store i64 0, ptr %6, align 8
-  call fastcc void @10(ptr %6, i64 %1, i64 %628)
+  call fastcc void @alphabetise_3(ptr %6, i64 %1, i64 %628)
   %629 = load i64, ptr %6, align 8
   %630 = load i64, ptr %12, align 8
   %631 = icmp eq i64 %630, 0
@@ -1934,7 +1934,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   store i64 %637, ptr %30, align 8
   br label %15
 }
-define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @intern_4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 32
@@ -2143,7 +2143,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br i1 %184, label %187, label %185
 185:
   store i64 0, ptr %5, align 8
-  call fastcc void @12(ptr %5, i64 %27, i64 %183, i64 %2, i64 %14, i64 %3, i64 %336)
+  call fastcc void @write_object_5(ptr %5, i64 %27, i64 %183, i64 %2, i64 %14, i64 %3, i64 %336)
   %186 = load i64, ptr %5, align 8
   br label %187
 187:
@@ -2176,7 +2176,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br i1 %212, label %218, label %213
 213:
   store i64 0, ptr %6, align 8
-  call fastcc void @12(ptr %6, i64 %27, i64 %202, i64 %2, i64 %14, i64 %3, i64 %336)
+  call fastcc void @write_object_5(ptr %6, i64 %27, i64 %202, i64 %2, i64 %14, i64 %3, i64 %336)
   %214 = load i64, ptr %6, align 8
   store atomic i64 %203, ptr %196 release, align 8
   br label %215
@@ -2418,7 +2418,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %416 = icmp eq i64 %366, 0
   br i1 %416, label %21, label %286
 }
-define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @write_object_5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
   %9 = icmp eq i64 %5, 0
   br i1 %9, label %10, label %108
@@ -2721,9 +2721,9 @@ define i64 @hash_value(i64 %0, i64 %1) nounwind {
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @10(ptr %4, i64 %0, i64 %1)
+  call fastcc void @alphabetise_3(ptr %4, i64 %0, i64 %1)
   %10 = load i64, ptr %4, align 8
-  %11 = call fastcc i32 @8(ptr %5, ptr %6, i64 %0, i64 %10, i64 0)
+  %11 = call fastcc i32 @push_text_1(ptr %5, ptr %6, i64 %0, i64 %10, i64 0)
   %12 = icmp eq i32 %11, 0
   br i1 %12, label %51, label %79
 13:
@@ -2767,7 +2767,7 @@ define i64 @hash_value(i64 %0, i64 %1) nounwind {
   %41 = inttoptr i64 %40 to ptr
   %42 = load i64, ptr %41, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @7(ptr %3, i64 %42, i64 %9, i64 1)
+  call fastcc void @find_rank_0(ptr %3, i64 %42, i64 %9, i64 1)
   %43 = load i64, ptr %3, align 8
   %44 = icmp sgt i64 %43, -1
   br i1 %44, label %45, label %48
@@ -2925,7 +2925,7 @@ define i64 @join_code_points(i64 %0, i64 %1) nounwind {
   %42 = inttoptr i64 %41 to ptr
   %43 = load i64, ptr %42, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @7(ptr %3, i64 %43, i64 %6, i64 %39)
+  call fastcc void @find_rank_0(ptr %3, i64 %43, i64 %6, i64 %39)
   %44 = load i64, ptr %3, align 8
   %45 = icmp sgt i64 %44, -1
   br i1 %45, label %46, label %49
@@ -2966,7 +2966,7 @@ define i64 @to_json(i64 %0, i64 %1) nounwind {
   %6 = add i64 %0, 48
   %7 = inttoptr i64 %6 to ptr
   %8 = load i64, ptr %7, align 8
-  %9 = call fastcc i32 @8(ptr %4, ptr %5, i64 %0, i64 %1, i64 1)
+  %9 = call fastcc i32 @push_text_1(ptr %4, ptr %5, i64 %0, i64 %1, i64 1)
   %10 = icmp eq i32 %9, 0
   br i1 %10, label %46, label %62
 11:
@@ -3002,7 +3002,7 @@ define i64 @to_json(i64 %0, i64 %1) nounwind {
   %34 = inttoptr i64 %33 to ptr
   %35 = load i64, ptr %34, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @7(ptr %3, i64 %35, i64 %8, i64 %31)
+  call fastcc void @find_rank_0(ptr %3, i64 %35, i64 %8, i64 %31)
   %36 = load i64, ptr %3, align 8
   %37 = icmp sgt i64 %36, -1
   br i1 %37, label %38, label %41
@@ -3084,7 +3084,7 @@ define i64 @write_lines(i64 %0, i64 %1, i64 %2) nounwind {
   %36 = inttoptr i64 %35 to ptr
   %37 = load i32, ptr %36, align 4
   %38 = zext i32 %37 to i64
-  %39 = call fastcc i32 @8(ptr %4, ptr %5, i64 %0, i64 %38, i64 0)
+  %39 = call fastcc i32 @push_text_1(ptr %4, ptr %5, i64 %0, i64 %38, i64 0)
   %40 = icmp eq i32 %39, 0
   br i1 %40, label %41, label %47
 41:
@@ -3108,7 +3108,7 @@ define i64 @print_line(i64 %0, i64 %1, i64 %2) nounwind {
   %8 = add i64 %0, 48
   %9 = inttoptr i64 %8 to ptr
   %10 = load i64, ptr %9, align 8
-  %11 = call fastcc i32 @8(ptr %4, ptr %5, i64 %0, i64 %1, i64 0)
+  %11 = call fastcc i32 @push_text_1(ptr %4, ptr %5, i64 %0, i64 %1, i64 0)
   %12 = icmp eq i32 %11, 0
   br i1 %12, label %45, label %52
 13:
@@ -3160,7 +3160,7 @@ define i64 @print_line(i64 %0, i64 %1, i64 %2) nounwind {
   %48 = load i64, ptr %9, align 8
   br label %13
 49:
-  %50 = call fastcc i32 @8(ptr %6, ptr %7, i64 %0, i64 %2, i64 0)
+  %50 = call fastcc i32 @push_text_1(ptr %6, ptr %7, i64 %0, i64 %2, i64 0)
   %51 = icmp eq i32 %50, 0
   br i1 %51, label %22, label %52
 52:

@@ -1,4 +1,4 @@
-; made from 03876d48bb09158e553cfea0ec35dd2481eca90cd6ee81febf1a2ac2ebfecc33
+; made from b15feafe82af0cdea04540d72ed6af7b28a54bfd8ce0c03cae67ac597461abe0
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
   %3 = add i64 %1, 64
@@ -320,7 +320,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %12 = inttoptr i64 %11 to ptr
   %13 = load i64, ptr %12, align 8
   %14 = icmp eq i64 %13, 0
-  br i1 %14, label %15, label %387
+  br i1 %14, label %15, label %540
 15:
   %16 = add i64 %0, 32
   %17 = inttoptr i64 %16 to ptr
@@ -377,1244 +377,1418 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %66 = load i64, ptr %65, align 8
   %67 = icmp slt i64 %55, %66
   %68 = select i1 %67, i64 %63, i64 %24
-  %69 = tail call i64 @llvm.smax.i64(i64 %54, i64 0)
-  %70 = shl nuw i64 %69, 1
-  %71 = icmp sgt i64 %70, 0
-  br i1 %71, label %72, label %370
-72:
-  %73 = phi i64 [ %85, %72 ], [ 0, %15 ]
-  %74 = phi i64 [ %75, %72 ], [ 0, %15 ]
-  %75 = add nuw nsw i64 %74, 1
-  %76 = shl i64 %74, 2
-  %77 = add i64 %76, %24
-  %78 = inttoptr i64 %77 to ptr
-  %79 = load i32, ptr %78, align 4
-  %80 = add i64 %76, %47
-  %81 = inttoptr i64 %80 to ptr
-  %82 = load i32, ptr %81, align 4
-  %83 = xor i32 %82, %79
-  %84 = zext i32 %83 to i64
-  %85 = or i64 %73, %84
-  %86 = add i64 %76, %68
-  %87 = inttoptr i64 %86 to ptr
-  store i32 %79, ptr %87, align 4
-  %88 = icmp eq i64 %75, %70
-  br i1 %88, label %368, label %72
-89:
-  %90 = add i64 %18, 408
-  %91 = inttoptr i64 %90 to ptr
-  %92 = load i64, ptr %91, align 8
-  %93 = icmp eq i64 %92, 0
-  br i1 %93, label %124, label %94
-94:
-  %95 = add i64 %0, 256
-  %96 = inttoptr i64 %95 to ptr
-  %97 = load i64, ptr %96, align 8
-  %98 = add i64 %0, 272
+  %69 = icmp sgt i64 %54, 6
+  br i1 %69, label %70, label %103
+70:
+  %71 = phi i64 [ %79, %70 ], [ 4, %15 ]
+  %72 = phi i64 [ %71, %70 ], [ 0, %15 ]
+  %73 = shl nsw i64 %72, 3
+  %74 = add nsw i64 %73, %24
+  %75 = add nsw i64 %73, %68
+  %76 = inttoptr i64 %74 to ptr
+  %77 = load <4 x i64>, ptr %76, align 8
+  %78 = inttoptr i64 %75 to ptr
+  store <4 x i64> %77, ptr %78, align 8
+  %79 = add nuw nsw i64 %71, 4
+  %80 = icmp sgt i64 %79, %54
+  br i1 %80, label %81, label %70
+81:
+  %82 = and i64 %54, 2
+  %83 = icmp eq i64 %82, 0
+  br i1 %83, label %92, label %84
+84:
+  %85 = shl nsw i64 %71, 3
+  %86 = add nsw i64 %85, %24
+  %87 = add nsw i64 %85, %68
+  %88 = inttoptr i64 %86 to ptr
+  %89 = load <2 x i64>, ptr %88, align 8
+  %90 = inttoptr i64 %87 to ptr
+  store <2 x i64> %89, ptr %90, align 8
+  %91 = or disjoint i64 %71, 2
+  br label %92
+92:
+  %93 = phi i64 [ %91, %84 ], [ %71, %81 ]
+  %94 = and i64 %54, 1
+  %95 = icmp eq i64 %94, 0
+  br i1 %95, label %107, label %96
+96:
+  %97 = shl i64 %93, 3
+  %98 = add i64 %97, %24
   %99 = inttoptr i64 %98 to ptr
   %100 = load i64, ptr %99, align 8
-  %101 = or i64 %100, %97
-  %102 = add i64 %0, 248
-  %103 = inttoptr i64 %102 to ptr
-  %104 = load i64, ptr %103, align 8
-  %105 = or i64 %101, %104
-  %106 = icmp eq i64 %105, 0
-  br i1 %106, label %107, label %387
+  %101 = add i64 %97, %68
+  %102 = inttoptr i64 %101 to ptr
+  store i64 %100, ptr %102, align 8
+  br label %107
+103:
+  %104 = tail call i64 @llvm.smax.i64(i64 %54, i64 0)
+  %105 = shl nuw nsw i64 %104, 1
+  %106 = icmp slt i64 %54, 1
+  br i1 %106, label %522, label %178
 107:
-  store i64 1, ptr %96, align 8
-  %108 = add i64 %18, 288
-  %109 = inttoptr i64 %108 to ptr
-  %110 = load i64, ptr %109, align 8
-  %111 = icmp eq i64 %110, 0
-  br i1 %111, label %387, label %112
-112:
-  %113 = add i64 %0, 88
-  %114 = inttoptr i64 %113 to ptr
-  %115 = load i64, ptr %114, align 8
-  %116 = inttoptr i64 %115 to ptr
-  %117 = tail call i64 %116(i64 %0, i64 %110)
-  %118 = and i64 %117, -257
-  %119 = icmp eq i64 %118, 2
-  br i1 %119, label %387, label %120
-120:
-  %121 = load i64, ptr %12, align 8
-  %122 = icmp eq i64 %121, 8
-  br i1 %122, label %387, label %123
-123:
-  store i64 2, ptr %12, align 8
-  br label %387
-124:
-  %125 = add i64 %0, 56
-  %126 = inttoptr i64 %125 to ptr
-  store i64 %24, ptr %126, align 8
-  %127 = add i64 %0, 64
-  %128 = inttoptr i64 %127 to ptr
-  store i64 %27, ptr %128, align 8
-  %129 = add i64 %18, 296
+  %108 = tail call i64 @llvm.usub.sat.i64(i64 %54, i64 12)
+  %109 = icmp samesign ugt i64 %54, 12
+  br i1 %109, label %110, label %143
+110:
+  %111 = phi i64 [ %141, %110 ], [ 0, %107 ]
+  %112 = phi i64 [ %140, %110 ], [ 0, %107 ]
+  %113 = shl nsw i64 %111, 3
+  %114 = add nsw i64 %113, %24
+  %115 = add nsw i64 %113, %47
+  %116 = inttoptr i64 %114 to ptr
+  %117 = load <4 x i64>, ptr %116, align 8
+  %118 = add i64 %114, 32
+  %119 = inttoptr i64 %118 to ptr
+  %120 = load <4 x i64>, ptr %119, align 8
+  %121 = add i64 %114, 64
+  %122 = inttoptr i64 %121 to ptr
+  %123 = load <4 x i64>, ptr %122, align 8
+  %124 = inttoptr i64 %115 to ptr
+  %125 = load <4 x i64>, ptr %124, align 8
+  %126 = add i64 %115, 32
+  %127 = inttoptr i64 %126 to ptr
+  %128 = load <4 x i64>, ptr %127, align 8
+  %129 = add i64 %115, 64
   %130 = inttoptr i64 %129 to ptr
-  %131 = load i64, ptr %130, align 8
-  %132 = icmp eq i64 %131, 0
-  br i1 %132, label %147, label %133
-133:
-  %134 = add i64 %0, 88
-  %135 = inttoptr i64 %134 to ptr
-  %136 = load i64, ptr %135, align 8
-  %137 = inttoptr i64 %136 to ptr
-  %138 = tail call i64 %137(i64 %0, i64 %131)
-  %139 = and i64 %138, -257
-  %140 = icmp eq i64 %139, 2
-  br i1 %140, label %145, label %141
-141:
-  %142 = load i64, ptr %12, align 8
-  %143 = icmp eq i64 %142, 8
-  br i1 %143, label %145, label %144
-144:
-  store i64 2, ptr %12, align 8
-  br label %145
-145:
-  %146 = icmp ne i64 %138, 258
-  br label %147
-147:
-  %148 = phi i1 [ %146, %145 ], [ false, %124 ]
-  %149 = xor i1 %46, true
-  %150 = or i1 %148, %149
-  br i1 %150, label %156, label %151
-151:
-  store i64 %21, ptr %126, align 8
-  store i64 %24, ptr %128, align 8
-  %152 = add i64 %18, 304
-  %153 = inttoptr i64 %152 to ptr
-  %154 = load i64, ptr %153, align 8
-  %155 = icmp eq i64 %154, 0
-  br i1 %155, label %158, label %373
-156:
-  %157 = or i1 %46, %148
-  br i1 %157, label %289, label %158
-158:
-  %159 = load i64, ptr %17, align 8
-  %160 = load i64, ptr %9, align 8
-  %161 = add nsw i64 %160, 1
-  store i64 %161, ptr %9, align 8
-  %162 = load i64, ptr %65, align 8
-  %163 = icmp slt i64 %160, %162
-  br i1 %163, label %164, label %294
-164:
-  %165 = add i64 %159, 336
-  %166 = inttoptr i64 %165 to ptr
-  %167 = load i64, ptr %166, align 8
-  %168 = add i64 %159, 328
-  %169 = inttoptr i64 %168 to ptr
-  %170 = load i64, ptr %169, align 8
-  %171 = load i64, ptr %57, align 8
-  %172 = shl i64 %160, 3
-  %173 = add nsw i64 %170, %167
-  %174 = mul nsw i64 %173, %172
-  %175 = add nsw i64 %174, %171
-  %176 = add i64 %0, 216
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load i64, ptr %177, align 8
-  %179 = icmp eq i64 %178, 0
-  br i1 %179, label %184, label %180
-180:
-  %181 = load i64, ptr %39, align 8
-  %182 = add i64 %178, %172
-  %183 = inttoptr i64 %182 to ptr
-  store i64 %181, ptr %183, align 8
-  br label %184
-184:
-  %185 = icmp eq i64 %167, 0
-  br i1 %185, label %294, label %186
-186:
-  %187 = add i64 %0, 280
-  %188 = inttoptr i64 %187 to ptr
-  %189 = load i64, ptr %188, align 8
-  %190 = icmp eq i64 %189, 0
-  br i1 %190, label %191, label %294
-191:
-  %192 = load i64, ptr %17, align 8
-  %193 = add i64 %192, 336
-  %194 = inttoptr i64 %193 to ptr
-  %195 = load i64, ptr %194, align 8
-  %196 = shl i64 %195, 3
-  %197 = add i64 %0, 48
-  %198 = inttoptr i64 %197 to ptr
-  %199 = load i64, ptr %198, align 8
-  %200 = add i64 %196, %175
-  %201 = add i64 %192, 368
+  %131 = load <4 x i64>, ptr %130, align 8
+  %132 = icmp ne <4 x i64> %117, %125
+  %133 = icmp ne <4 x i64> %120, %128
+  %134 = or <4 x i1> %132, %133
+  %135 = icmp ne <4 x i64> %123, %131
+  %136 = or <4 x i1> %134, %135
+  %137 = bitcast <4 x i1> %136 to i4
+  %138 = icmp ne i4 %137, 0
+  %139 = zext i1 %138 to i64
+  %140 = or i64 %112, %139
+  %141 = add nuw nsw i64 %111, 12
+  %142 = icmp samesign ult i64 %141, %108
+  br i1 %142, label %110, label %143
+143:
+  %144 = phi i64 [ 0, %107 ], [ %140, %110 ]
+  %145 = shl nsw i64 %108, 3
+  %146 = add nsw i64 %145, %24
+  %147 = inttoptr i64 %146 to ptr
+  %148 = load <4 x i64>, ptr %147, align 8
+  %149 = add nsw i64 %145, %47
+  %150 = inttoptr i64 %149 to ptr
+  %151 = load <4 x i64>, ptr %150, align 8
+  %152 = icmp ne <4 x i64> %148, %151
+  %153 = sub nsw i64 %54, %108
+  %154 = add nsw i64 %153, -4
+  %155 = shl i64 %154, 2
+  %156 = and i64 %155, -8
+  %157 = add i64 %156, %146
+  %158 = inttoptr i64 %157 to ptr
+  %159 = load <4 x i64>, ptr %158, align 8
+  %160 = add i64 %156, %149
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load <4 x i64>, ptr %161, align 8
+  %163 = icmp ne <4 x i64> %159, %162
+  %164 = or <4 x i1> %152, %163
+  %165 = shl i64 %154, 3
+  %166 = add i64 %165, %146
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load <4 x i64>, ptr %167, align 8
+  %169 = add i64 %165, %149
+  %170 = inttoptr i64 %169 to ptr
+  %171 = load <4 x i64>, ptr %170, align 8
+  %172 = icmp ne <4 x i64> %168, %171
+  %173 = or <4 x i1> %164, %172
+  %174 = bitcast <4 x i1> %173 to i4
+  %175 = icmp ne i4 %174, 0
+  %176 = zext i1 %175 to i64
+  %177 = or i64 %144, %176
+  br label %522
+178:
+  %179 = phi i64 [ %191, %178 ], [ 0, %103 ]
+  %180 = phi i64 [ %181, %178 ], [ 0, %103 ]
+  %181 = add nuw nsw i64 %180, 1
+  %182 = shl i64 %180, 2
+  %183 = add i64 %182, %24
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i32, ptr %184, align 4
+  %186 = add i64 %182, %47
+  %187 = inttoptr i64 %186 to ptr
+  %188 = load i32, ptr %187, align 4
+  %189 = xor i32 %188, %185
+  %190 = zext i32 %189 to i64
+  %191 = or i64 %179, %190
+  %192 = add i64 %182, %68
+  %193 = inttoptr i64 %192 to ptr
+  store i32 %185, ptr %193, align 4
+  %194 = icmp eq i64 %181, %105
+  br i1 %194, label %522, label %178
+195:
+  %196 = add i64 %18, 408
+  %197 = inttoptr i64 %196 to ptr
+  %198 = load i64, ptr %197, align 8
+  %199 = icmp eq i64 %198, 0
+  br i1 %199, label %230, label %200
+200:
+  %201 = add i64 %0, 256
   %202 = inttoptr i64 %201 to ptr
-  %203 = add i64 %0, 88
-  %204 = inttoptr i64 %203 to ptr
-  %205 = load i64, ptr %202, align 8
-  %206 = icmp eq i64 %205, 0
-  br i1 %206, label %278, label %207
-207:
-  %208 = add i64 %192, 352
+  %203 = load i64, ptr %202, align 8
+  %204 = add i64 %0, 272
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load i64, ptr %205, align 8
+  %207 = or i64 %206, %203
+  %208 = add i64 %0, 248
   %209 = inttoptr i64 %208 to ptr
-  %210 = add i64 %192, 360
-  %211 = inttoptr i64 %210 to ptr
-  %212 = add i64 %192, 312
-  %213 = inttoptr i64 %212 to ptr
-  %214 = add i64 %192, 328
+  %210 = load i64, ptr %209, align 8
+  %211 = or i64 %207, %210
+  %212 = icmp eq i64 %211, 0
+  br i1 %212, label %213, label %540
+213:
+  store i64 1, ptr %202, align 8
+  %214 = add i64 %18, 288
   %215 = inttoptr i64 %214 to ptr
   %216 = load i64, ptr %215, align 8
-  %217 = add i64 %216, %195
-  %218 = shl i64 %217, 3
-  %219 = load i64, ptr %213, align 8
-  %220 = load i64, ptr %211, align 8
-  %221 = or i64 %220, %219
-  %222 = load i64, ptr %209, align 8
-  %223 = inttoptr i64 %222 to ptr
-  %224 = tail call i64 %223(i64 %0, i64 %200, i64 %218, i64 1, i64 %221)
-  %225 = load i64, ptr %17, align 8
-  %226 = add i64 %225, 336
-  %227 = inttoptr i64 %226 to ptr
-  %228 = load i64, ptr %227, align 8
-  %229 = shl i64 %228, 3
-  br label %278
+  %217 = icmp eq i64 %216, 0
+  br i1 %217, label %540, label %218
+218:
+  %219 = add i64 %0, 88
+  %220 = inttoptr i64 %219 to ptr
+  %221 = load i64, ptr %220, align 8
+  %222 = inttoptr i64 %221 to ptr
+  %223 = tail call i64 %222(i64 %0, i64 %216)
+  %224 = and i64 %223, -257
+  %225 = icmp eq i64 %224, 2
+  br i1 %225, label %540, label %226
+226:
+  %227 = load i64, ptr %12, align 8
+  %228 = icmp eq i64 %227, 8
+  br i1 %228, label %540, label %229
+229:
+  store i64 2, ptr %12, align 8
+  br label %540
 230:
-  %231 = add i64 %280, 432
+  %231 = add i64 %0, 56
   %232 = inttoptr i64 %231 to ptr
-  %233 = load i64, ptr %232, align 8
-  %234 = icmp slt i64 %233, 1
-  br i1 %234, label %277, label %252
-235:
-  %236 = load i64, ptr %26, align 8
-  store i64 %281, ptr %126, align 8
-  store i64 %236, ptr %128, align 8
-  %237 = load i64, ptr %198, align 8
-  %238 = add i64 %280, 312
-  %239 = inttoptr i64 %238 to ptr
-  %240 = load i64, ptr %239, align 8
-  %241 = load i64, ptr %204, align 8
-  %242 = inttoptr i64 %241 to ptr
-  %243 = tail call i64 %242(i64 %0, i64 %240)
-  %244 = load i64, ptr %12, align 8
-  %245 = icmp eq i64 %244, 0
-  br i1 %245, label %246, label %277
-246:
-  %247 = load i64, ptr %198, align 8
-  %248 = sub nsw i64 %247, %237
-  %249 = freeze i64 %248
-  %250 = ashr i64 %249, 2
-  %251 = icmp slt i64 %250, 1
-  br i1 %251, label %277, label %267
-252:
-  %253 = phi i64 [ %254, %252 ], [ 0, %230 ]
-  %254 = add nuw nsw i64 %253, 1
-  %255 = shl i64 %253, 3
-  %256 = add i64 %255, %287
-  %257 = inttoptr i64 %256 to ptr
-  %258 = load i64, ptr %257, align 8
-  %259 = shl i64 %258, 2
-  %260 = add i64 %259, %281
-  %261 = inttoptr i64 %260 to ptr
-  %262 = load i32, ptr %261, align 4
-  %263 = shl i64 %253, 2
-  %264 = add i64 %263, %175
-  %265 = inttoptr i64 %264 to ptr
-  store i32 %262, ptr %265, align 4
-  %266 = icmp eq i64 %233, %254
-  br i1 %266, label %277, label %252
-267:
-  %268 = phi i64 [ %269, %267 ], [ 0, %246 ]
-  %269 = add nuw nsw i64 %268, 1
-  %270 = shl i64 %268, 2
-  %271 = add i64 %270, %237
+  store i64 %24, ptr %232, align 8
+  %233 = add i64 %0, 64
+  %234 = inttoptr i64 %233 to ptr
+  store i64 %27, ptr %234, align 8
+  %235 = add i64 %18, 296
+  %236 = inttoptr i64 %235 to ptr
+  %237 = load i64, ptr %236, align 8
+  %238 = icmp eq i64 %237, 0
+  br i1 %238, label %253, label %239
+239:
+  %240 = add i64 %0, 88
+  %241 = inttoptr i64 %240 to ptr
+  %242 = load i64, ptr %241, align 8
+  %243 = inttoptr i64 %242 to ptr
+  %244 = tail call i64 %243(i64 %0, i64 %237)
+  %245 = and i64 %244, -257
+  %246 = icmp eq i64 %245, 2
+  br i1 %246, label %251, label %247
+247:
+  %248 = load i64, ptr %12, align 8
+  %249 = icmp eq i64 %248, 8
+  br i1 %249, label %251, label %250
+250:
+  store i64 2, ptr %12, align 8
+  br label %251
+251:
+  %252 = icmp ne i64 %244, 258
+  br label %253
+253:
+  %254 = phi i1 [ %252, %251 ], [ false, %230 ]
+  %255 = xor i1 %46, true
+  %256 = or i1 %254, %255
+  br i1 %256, label %262, label %257
+257:
+  store i64 %21, ptr %232, align 8
+  store i64 %24, ptr %234, align 8
+  %258 = add i64 %18, 304
+  %259 = inttoptr i64 %258 to ptr
+  %260 = load i64, ptr %259, align 8
+  %261 = icmp eq i64 %260, 0
+  br i1 %261, label %264, label %526
+262:
+  %263 = or i1 %46, %254
+  br i1 %263, label %443, label %264
+264:
+  %265 = load i64, ptr %17, align 8
+  %266 = load i64, ptr %9, align 8
+  %267 = add nsw i64 %266, 1
+  store i64 %267, ptr %9, align 8
+  %268 = load i64, ptr %65, align 8
+  %269 = icmp slt i64 %266, %268
+  br i1 %269, label %270, label %448
+270:
+  %271 = add i64 %265, 336
   %272 = inttoptr i64 %271 to ptr
-  %273 = load i32, ptr %272, align 4
-  %274 = add i64 %270, %175
+  %273 = load i64, ptr %272, align 8
+  %274 = add i64 %265, 328
   %275 = inttoptr i64 %274 to ptr
-  store i32 %273, ptr %275, align 4
-  %276 = icmp eq i64 %269, %250
-  br i1 %276, label %277, label %267
-277:
-  store i64 %199, ptr %198, align 8
-  br label %294
-278:
-  %279 = phi i64 [ %229, %207 ], [ %196, %191 ]
-  %280 = phi i64 [ %225, %207 ], [ %192, %191 ]
-  %281 = phi i64 [ %224, %207 ], [ %200, %191 ]
-  %282 = add i64 %175, -8
-  %283 = add i64 %282, %279
-  %284 = inttoptr i64 %283 to ptr
-  store i64 0, ptr %284, align 8
-  %285 = add i64 %280, 424
-  %286 = inttoptr i64 %285 to ptr
-  %287 = load i64, ptr %286, align 8
-  %288 = icmp eq i64 %287, 0
-  br i1 %288, label %235, label %230
-289:
-  %290 = add i64 %0, 240
-  %291 = inttoptr i64 %290 to ptr
-  %292 = load i64, ptr %291, align 8
-  %293 = add nsw i64 %292, %30
-  store i64 %293, ptr %291, align 8
-  br label %294
-294:
-  %295 = phi i1 [ false, %289 ], [ true, %186 ], [ true, %184 ], [ true, %158 ], [ true, %277 ]
-  %296 = add i64 %0, 272
-  %297 = inttoptr i64 %296 to ptr
-  %298 = load i64, ptr %297, align 8
-  %299 = icmp eq i64 %298, 0
-  br i1 %299, label %300, label %353
-300:
-  %301 = add i64 %0, 248
-  %302 = inttoptr i64 %301 to ptr
-  %303 = load i64, ptr %302, align 8
-  %304 = icmp eq i64 %303, 0
-  br i1 %304, label %305, label %353
-305:
-  store i64 %24, ptr %126, align 8
-  store i64 %27, ptr %128, align 8
-  br i1 %295, label %325, label %306
-306:
-  %307 = add i64 %18, 272
+  %276 = load i64, ptr %275, align 8
+  %277 = load i64, ptr %57, align 8
+  %278 = shl i64 %266, 3
+  %279 = add nsw i64 %276, %273
+  %280 = mul nsw i64 %279, %278
+  %281 = add nsw i64 %280, %277
+  %282 = add i64 %0, 216
+  %283 = inttoptr i64 %282 to ptr
+  %284 = load i64, ptr %283, align 8
+  %285 = icmp eq i64 %284, 0
+  br i1 %285, label %290, label %286
+286:
+  %287 = load i64, ptr %39, align 8
+  %288 = add i64 %284, %278
+  %289 = inttoptr i64 %288 to ptr
+  store i64 %287, ptr %289, align 8
+  br label %290
+290:
+  %291 = icmp eq i64 %273, 0
+  br i1 %291, label %448, label %292
+292:
+  %293 = add i64 %0, 280
+  %294 = inttoptr i64 %293 to ptr
+  %295 = load i64, ptr %294, align 8
+  %296 = icmp eq i64 %295, 0
+  br i1 %296, label %297, label %448
+297:
+  %298 = load i64, ptr %17, align 8
+  %299 = add i64 %298, 336
+  %300 = inttoptr i64 %299 to ptr
+  %301 = load i64, ptr %300, align 8
+  %302 = shl i64 %301, 3
+  %303 = add i64 %0, 48
+  %304 = inttoptr i64 %303 to ptr
+  %305 = load i64, ptr %304, align 8
+  %306 = add i64 %302, %281
+  %307 = add i64 %298, 368
   %308 = inttoptr i64 %307 to ptr
-  %309 = load i64, ptr %308, align 8
-  %310 = icmp eq i64 %309, 0
-  br i1 %310, label %325, label %311
-311:
-  %312 = add i64 %0, 88
-  %313 = inttoptr i64 %312 to ptr
-  %314 = load i64, ptr %313, align 8
+  %309 = add i64 %0, 88
+  %310 = inttoptr i64 %309 to ptr
+  %311 = load i64, ptr %308, align 8
+  %312 = icmp eq i64 %311, 0
+  br i1 %312, label %432, label %313
+313:
+  %314 = add i64 %298, 352
   %315 = inttoptr i64 %314 to ptr
-  %316 = tail call i64 %315(i64 %0, i64 %309)
-  %317 = and i64 %316, -257
-  %318 = icmp eq i64 %317, 2
-  br i1 %318, label %323, label %319
-319:
-  %320 = load i64, ptr %12, align 8
-  %321 = icmp eq i64 %320, 8
-  br i1 %321, label %323, label %322
-322:
-  store i64 2, ptr %12, align 8
-  br label %323
-323:
-  %324 = icmp eq i64 %316, 258
-  br label %325
-325:
-  %326 = phi i1 [ true, %305 ], [ %324, %323 ], [ true, %306 ]
-  br i1 %46, label %327, label %328
-327:
-  store i64 %21, ptr %126, align 8
-  store i64 %24, ptr %128, align 8
-  br label %328
-328:
-  br i1 %326, label %329, label %349
-329:
-  %330 = select i1 %46, i64 288, i64 280
-  %331 = add i64 %330, %18
-  %332 = inttoptr i64 %331 to ptr
-  %333 = load i64, ptr %332, align 8
-  %334 = icmp eq i64 %333, 0
-  br i1 %334, label %353, label %335
-335:
-  %336 = add i64 %0, 88
-  %337 = inttoptr i64 %336 to ptr
-  %338 = load i64, ptr %337, align 8
-  %339 = inttoptr i64 %338 to ptr
-  %340 = tail call i64 %339(i64 %0, i64 %333)
-  %341 = and i64 %340, -257
-  %342 = icmp eq i64 %341, 2
-  br i1 %342, label %347, label %343
+  %316 = add i64 %298, 360
+  %317 = inttoptr i64 %316 to ptr
+  %318 = add i64 %298, 312
+  %319 = inttoptr i64 %318 to ptr
+  %320 = add i64 %298, 328
+  %321 = inttoptr i64 %320 to ptr
+  %322 = load i64, ptr %321, align 8
+  %323 = add i64 %322, %301
+  %324 = shl i64 %323, 3
+  %325 = load i64, ptr %319, align 8
+  %326 = load i64, ptr %317, align 8
+  %327 = or i64 %326, %325
+  %328 = load i64, ptr %315, align 8
+  %329 = inttoptr i64 %328 to ptr
+  %330 = tail call i64 %329(i64 %0, i64 %306, i64 %324, i64 1, i64 %327)
+  %331 = load i64, ptr %17, align 8
+  %332 = add i64 %331, 336
+  %333 = inttoptr i64 %332 to ptr
+  %334 = load i64, ptr %333, align 8
+  %335 = shl i64 %334, 3
+  br label %432
+336:
+  %337 = add i64 %434, 312
+  %338 = inttoptr i64 %337 to ptr
+  %339 = load i64, ptr %338, align 8
+  %340 = icmp eq i64 %339, 0
+  %341 = add i64 %434, 432
+  %342 = inttoptr i64 %341 to ptr
+  br i1 %340, label %343, label %381
 343:
-  %344 = load i64, ptr %12, align 8
-  %345 = icmp eq i64 %344, 8
-  br i1 %345, label %347, label %346
-346:
-  store i64 2, ptr %12, align 8
-  br label %347
+  %344 = load i64, ptr %342, align 8
+  %345 = ashr i64 %344, 1
+  %346 = icmp slt i64 %345, 4
+  br i1 %346, label %358, label %347
 347:
-  %348 = icmp eq i64 %340, 258
-  br i1 %348, label %353, label %349
-349:
-  %350 = load i64, ptr %12, align 8
-  %351 = icmp eq i64 %350, 0
-  br i1 %351, label %352, label %353
-352:
-  store i64 1, ptr %302, align 8
-  br label %353
-353:
-  br i1 %46, label %354, label %355
-354:
-  store i64 %21, ptr %126, align 8
-  store i64 %24, ptr %128, align 8
-  br label %387
-355:
-  store i64 %24, ptr %126, align 8
-  store i64 %27, ptr %128, align 8
-  %356 = load i64, ptr %12, align 8
-  %357 = icmp eq i64 %356, 0
-  br i1 %357, label %358, label %387
+  %348 = phi i64 [ %356, %347 ], [ 4, %343 ]
+  %349 = phi i64 [ %348, %347 ], [ 0, %343 ]
+  %350 = shl nsw i64 %349, 3
+  %351 = add nsw i64 %350, %435
+  %352 = add nsw i64 %350, %281
+  %353 = inttoptr i64 %351 to ptr
+  %354 = load <4 x i64>, ptr %353, align 8
+  %355 = inttoptr i64 %352 to ptr
+  store <4 x i64> %354, ptr %355, align 8
+  %356 = add nuw nsw i64 %348, 4
+  %357 = icmp sgt i64 %356, %345
+  br i1 %357, label %358, label %347
 358:
-  %359 = add i64 %0, 248
-  %360 = inttoptr i64 %359 to ptr
-  %361 = load i64, ptr %360, align 8
-  %362 = icmp eq i64 %361, 0
-  br i1 %362, label %363, label %367
-363:
-  %364 = load i64, ptr %9, align 8
-  %365 = load i64, ptr %65, align 8
-  %366 = icmp sgt i64 %364, %365
-  br i1 %366, label %367, label %387
-367:
-  store i64 4, ptr %12, align 8
-  br label %387
-368:
-  %369 = icmp eq i64 %85, 0
+  %359 = phi i64 [ 0, %343 ], [ %348, %347 ]
+  %360 = and i64 %344, 4
+  %361 = icmp eq i64 %360, 0
+  br i1 %361, label %370, label %362
+362:
+  %363 = shl nsw i64 %359, 3
+  %364 = add nsw i64 %363, %435
+  %365 = add nsw i64 %363, %281
+  %366 = inttoptr i64 %364 to ptr
+  %367 = load <2 x i64>, ptr %366, align 8
+  %368 = inttoptr i64 %365 to ptr
+  store <2 x i64> %367, ptr %368, align 8
+  %369 = or disjoint i64 %359, 2
   br label %370
 370:
-  %371 = phi i1 [ true, %15 ], [ %369, %368 ]
-  %372 = and i1 %46, %371
-  br i1 %372, label %89, label %124
-373:
-  %374 = add i64 %0, 88
-  %375 = inttoptr i64 %374 to ptr
-  %376 = load i64, ptr %375, align 8
+  %371 = phi i64 [ %369, %362 ], [ %359, %358 ]
+  %372 = and i64 %344, 2
+  %373 = icmp eq i64 %372, 0
+  br i1 %373, label %381, label %374
+374:
+  %375 = shl i64 %371, 3
+  %376 = add i64 %375, %435
   %377 = inttoptr i64 %376 to ptr
-  %378 = tail call i64 %377(i64 %0, i64 %154)
-  %379 = and i64 %378, -257
-  %380 = icmp eq i64 %379, 2
-  br i1 %380, label %385, label %381
+  %378 = load i64, ptr %377, align 8
+  %379 = add i64 %375, %281
+  %380 = inttoptr i64 %379 to ptr
+  store i64 %378, ptr %380, align 8
+  br label %381
 381:
-  %382 = load i64, ptr %12, align 8
-  %383 = icmp eq i64 %382, 8
-  br i1 %383, label %385, label %384
-384:
-  store i64 2, ptr %12, align 8
-  br label %385
-385:
-  %386 = icmp eq i64 %378, 258
-  br i1 %386, label %158, label %289
+  %382 = phi i64 [ %345, %370 ], [ %345, %374 ], [ 0, %336 ]
+  %383 = shl nsw i64 %382, 1
+  %384 = load i64, ptr %342, align 8
+  %385 = sub i64 %384, %383
+  %386 = icmp slt i64 %385, 1
+  br i1 %386, label %431, label %404
 387:
-  %388 = load i64, ptr %12, align 8
-  %389 = and i64 %388, 2
-  %390 = icmp eq i64 %389, 0
-  br i1 %390, label %392, label %391
-391:
-  store i64 %10, ptr %9, align 8
-  br label %392
-392:
-  %393 = icmp eq i64 %7, 0
-  br i1 %393, label %1087, label %394
-394:
-  %395 = load i64, ptr %12, align 8
-  %396 = icmp eq i64 %395, 0
-  br i1 %396, label %397, label %1087
-397:
-  %398 = load i64, ptr %9, align 8
-  %399 = add i64 %0, 208
-  %400 = inttoptr i64 %399 to ptr
-  %401 = load i64, ptr %400, align 8
-  %402 = icmp sgt i64 %398, %401
-  br i1 %402, label %403, label %406
-403:
-  %404 = add i64 %7, 144
-  %405 = inttoptr i64 %404 to ptr
-  store i64 0, ptr %405, align 8
-  store i64 4, ptr %12, align 8
-  br label %1087
-406:
-  %407 = add i64 %7, 64
-  %408 = inttoptr i64 %407 to ptr
-  %409 = load i64, ptr %408, align 8
-  %410 = add i64 %0, 32
+  %388 = load i64, ptr %26, align 8
+  store i64 %435, ptr %232, align 8
+  store i64 %388, ptr %234, align 8
+  %389 = load i64, ptr %304, align 8
+  %390 = add i64 %434, 312
+  %391 = inttoptr i64 %390 to ptr
+  %392 = load i64, ptr %391, align 8
+  %393 = load i64, ptr %310, align 8
+  %394 = inttoptr i64 %393 to ptr
+  %395 = tail call i64 %394(i64 %0, i64 %392)
+  %396 = load i64, ptr %12, align 8
+  %397 = icmp eq i64 %396, 0
+  br i1 %397, label %398, label %431
+398:
+  %399 = load i64, ptr %304, align 8
+  %400 = sub nsw i64 %399, %389
+  %401 = freeze i64 %400
+  %402 = ashr i64 %401, 2
+  %403 = icmp slt i64 %402, 1
+  br i1 %403, label %431, label %421
+404:
+  %405 = phi i64 [ %407, %404 ], [ %385, %381 ]
+  %406 = phi i64 [ %408, %404 ], [ %383, %381 ]
+  %407 = add nsw i64 %405, -1
+  %408 = add i64 %406, 1
+  %409 = shl i64 %406, 3
+  %410 = add i64 %409, %441
   %411 = inttoptr i64 %410 to ptr
   %412 = load i64, ptr %411, align 8
-  %413 = add i64 %0, 192
-  %414 = inttoptr i64 %413 to ptr
-  %415 = load i64, ptr %414, align 8
-  %416 = add i64 %0, 176
-  %417 = inttoptr i64 %416 to ptr
-  %418 = load i64, ptr %417, align 8
-  %419 = icmp sgt i64 %398, %10
-  %420 = add i64 %409, 120
-  %421 = inttoptr i64 %420 to ptr
-  %422 = load i64, ptr %421, align 8
-  br i1 %419, label %423, label %840
-423:
-  %424 = add i64 %0, 200
-  %425 = inttoptr i64 %424 to ptr
-  %426 = load i64, ptr %425, align 8
-  %427 = shl i64 %10, 3
-  %428 = inttoptr i64 %409 to ptr
-  %429 = load i64, ptr %428, align 8
-  %430 = mul nsw i64 %429, %427
-  %431 = add nsw i64 %430, %426
-  %432 = add i64 %409, 96
-  %433 = inttoptr i64 %432 to ptr
-  %434 = load i64, ptr %433, align 8
-  %435 = add i64 %409, 104
-  %436 = inttoptr i64 %435 to ptr
-  %437 = load i64, ptr %436, align 8
-  %438 = add i64 %409, 432
-  %439 = inttoptr i64 %438 to ptr
-  %440 = load i64, ptr %439, align 8
-  %441 = icmp sgt i64 %440, 4
-  br i1 %441, label %442, label %533
-442:
-  %443 = tail call i64 @llvm.usub.sat.i64(i64 %440, i64 12)
-  %444 = icmp samesign ult i64 %440, 13
-  br i1 %444, label %487, label %445
-445:
-  %446 = phi i64 [ %485, %445 ], [ 0, %442 ]
-  %447 = phi i64 [ %484, %445 ], [ -7046029254386353131, %442 ]
-  %448 = shl nsw i64 %446, 3
-  %449 = add nsw i64 %448, %431
-  %450 = inttoptr i64 %449 to ptr
-  %451 = load <8 x i32>, ptr %450, align 8
-  %452 = add i64 %449, 32
-  %453 = inttoptr i64 %452 to ptr
-  %454 = load <8 x i32>, ptr %453, align 8
-  %455 = add i64 %449, 64
+  %413 = shl i64 %412, 2
+  %414 = add i64 %413, %435
+  %415 = inttoptr i64 %414 to ptr
+  %416 = load i32, ptr %415, align 4
+  %417 = shl i64 %406, 2
+  %418 = add i64 %417, %281
+  %419 = inttoptr i64 %418 to ptr
+  store i32 %416, ptr %419, align 4
+  %420 = icmp samesign ugt i64 %405, 1
+  br i1 %420, label %404, label %431
+421:
+  %422 = phi i64 [ %423, %421 ], [ 0, %398 ]
+  %423 = add nuw nsw i64 %422, 1
+  %424 = shl i64 %422, 2
+  %425 = add i64 %424, %389
+  %426 = inttoptr i64 %425 to ptr
+  %427 = load i32, ptr %426, align 4
+  %428 = add i64 %424, %281
+  %429 = inttoptr i64 %428 to ptr
+  store i32 %427, ptr %429, align 4
+  %430 = icmp eq i64 %423, %402
+  br i1 %430, label %431, label %421
+431:
+  store i64 %305, ptr %304, align 8
+  br label %448
+432:
+  %433 = phi i64 [ %335, %313 ], [ %302, %297 ]
+  %434 = phi i64 [ %331, %313 ], [ %298, %297 ]
+  %435 = phi i64 [ %330, %313 ], [ %306, %297 ]
+  %436 = add i64 %281, -8
+  %437 = add i64 %436, %433
+  %438 = inttoptr i64 %437 to ptr
+  store i64 0, ptr %438, align 8
+  %439 = add i64 %434, 424
+  %440 = inttoptr i64 %439 to ptr
+  %441 = load i64, ptr %440, align 8
+  %442 = icmp eq i64 %441, 0
+  br i1 %442, label %387, label %336
+443:
+  %444 = add i64 %0, 240
+  %445 = inttoptr i64 %444 to ptr
+  %446 = load i64, ptr %445, align 8
+  %447 = add nsw i64 %446, %30
+  store i64 %447, ptr %445, align 8
+  br label %448
+448:
+  %449 = phi i1 [ false, %443 ], [ true, %292 ], [ true, %290 ], [ true, %264 ], [ true, %431 ]
+  %450 = add i64 %0, 272
+  %451 = inttoptr i64 %450 to ptr
+  %452 = load i64, ptr %451, align 8
+  %453 = icmp eq i64 %452, 0
+  br i1 %453, label %454, label %507
+454:
+  %455 = add i64 %0, 248
   %456 = inttoptr i64 %455 to ptr
-  %457 = load <8 x i32>, ptr %456, align 8
-  %458 = add <8 x i32> %451, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %459 = bitcast <8 x i32> %458 to <4 x i64>
-  %460 = bitcast <8 x i32> %458 to <4 x i64>
-  %461 = and <4 x i64> %460, splat (i64 4294967295)
-  %462 = lshr <4 x i64> %459, splat (i64 32)
-  %463 = mul nuw <4 x i64> %461, %462
-  %464 = add <8 x i32> %454, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %465 = bitcast <8 x i32> %464 to <4 x i64>
-  %466 = bitcast <8 x i32> %464 to <4 x i64>
-  %467 = and <4 x i64> %466, splat (i64 4294967295)
-  %468 = lshr <4 x i64> %465, splat (i64 32)
-  %469 = mul nuw <4 x i64> %467, %468
-  %470 = add <8 x i32> %457, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %471 = bitcast <8 x i32> %470 to <4 x i64>
-  %472 = bitcast <8 x i32> %470 to <4 x i64>
-  %473 = and <4 x i64> %472, splat (i64 4294967295)
-  %474 = lshr <4 x i64> %471, splat (i64 32)
-  %475 = mul nuw <4 x i64> %473, %474
-  %476 = add <4 x i64> %469, %463
-  %477 = add <4 x i64> %476, %475
-  %478 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %477)
-  %479 = xor i64 %478, %447
-  %480 = zext i64 %479 to i128
-  %481 = mul nuw i128 %480, 15485907386658061715
-  %482 = lshr i128 %481, 64
-  %483 = xor i128 %482, %481
-  %484 = trunc i128 %483 to i64
-  %485 = add nuw nsw i64 %446, 12
-  %486 = icmp slt i64 %485, %443
-  br i1 %486, label %445, label %487
-487:
-  %488 = phi i64 [ -7046029254386353131, %442 ], [ %484, %445 ]
-  %489 = shl nsw i64 %443, 3
-  %490 = add nsw i64 %489, %431
-  %491 = sub nsw i64 %440, %443
-  %492 = inttoptr i64 %490 to ptr
-  %493 = load <8 x i32>, ptr %492, align 8
-  %494 = shl i64 %491, 2
-  %495 = and i64 %494, -8
-  %496 = add i64 %490, -16
-  %497 = add i64 %496, %495
-  %498 = inttoptr i64 %497 to ptr
-  %499 = load <8 x i32>, ptr %498, align 8
-  %500 = shl i64 %440, 3
-  %501 = add i64 %431, -32
-  %502 = add i64 %501, %500
-  %503 = inttoptr i64 %502 to ptr
-  %504 = load <8 x i32>, ptr %503, align 8
-  %505 = add <8 x i32> %493, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %506 = bitcast <8 x i32> %505 to <4 x i64>
-  %507 = bitcast <8 x i32> %505 to <4 x i64>
-  %508 = and <4 x i64> %507, splat (i64 4294967295)
-  %509 = lshr <4 x i64> %506, splat (i64 32)
-  %510 = mul nuw <4 x i64> %508, %509
-  %511 = add <8 x i32> %499, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %512 = bitcast <8 x i32> %511 to <4 x i64>
-  %513 = bitcast <8 x i32> %511 to <4 x i64>
-  %514 = and <4 x i64> %513, splat (i64 4294967295)
-  %515 = lshr <4 x i64> %512, splat (i64 32)
-  %516 = mul nuw <4 x i64> %514, %515
-  %517 = add <8 x i32> %504, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %518 = bitcast <8 x i32> %517 to <4 x i64>
-  %519 = bitcast <8 x i32> %517 to <4 x i64>
-  %520 = and <4 x i64> %519, splat (i64 4294967295)
-  %521 = lshr <4 x i64> %518, splat (i64 32)
-  %522 = mul nuw <4 x i64> %520, %521
-  %523 = add <4 x i64> %516, %510
-  %524 = add <4 x i64> %523, %522
-  %525 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %524)
-  %526 = xor i64 %525, %488
-  %527 = zext i64 %526 to i128
-  %528 = mul nuw i128 %527, 15485907386658061715
-  %529 = lshr i128 %528, 64
-  %530 = xor i128 %529, %528
-  %531 = trunc i128 %530 to i64
-  %532 = and i64 %440, 1
-  br label %593
-533:
-  %534 = add nsw i64 %440, -1
-  %535 = icmp slt i64 %440, 2
-  br i1 %535, label %536, label %561
-536:
-  %537 = phi i64 [ -7046029254386353131, %561 ], [ -7046029254386353131, %533 ], [ %591, %571 ]
-  %538 = and i64 %440, 1
-  %539 = icmp eq i64 %538, 0
-  br i1 %539, label %546, label %540
-540:
-  %541 = shl i64 %534, 3
-  %542 = add i64 %541, %431
-  %543 = inttoptr i64 %542 to ptr
-  %544 = load i64, ptr %543, align 8
-  %545 = xor i64 %544, %537
-  br label %546
-546:
-  %547 = phi i64 [ %545, %540 ], [ %537, %536 ]
-  %548 = lshr i64 %547, 32
-  %549 = xor i64 %548, %547
-  %550 = mul i64 %549, -2960836687051489901
-  %551 = lshr i64 %550, 32
-  %552 = xor i64 %551, %550
-  %553 = mul i64 %552, -2960836687051489901
-  %554 = lshr i64 %553, 32
-  %555 = xor i64 %554, %553
-  %556 = tail call i64 @llvm.usub.sat.i64(i64 %440, i64 12)
-  %557 = shl nsw i64 %556, 3
-  %558 = add nsw i64 %557, %431
-  %559 = sub nsw i64 %440, %556
-  %560 = inttoptr i64 %558 to ptr
-  br label %593
-561:
-  %562 = and i64 %534, -9223372036854775807
-  %563 = icmp eq i64 %562, 1
-  %564 = icmp ne i64 %440, 2
-  %565 = zext i1 %564 to i64
-  %566 = zext i1 %563 to i64
-  %567 = add nuw nsw i64 %566, %565
-  %568 = icmp eq i64 %567, 0
-  br i1 %568, label %536, label %569
-569:
-  %570 = add i64 %431, 8
-  br label %571
-571:
-  %572 = phi i64 [ -7046029254386353131, %569 ], [ %591, %571 ]
-  %573 = phi i64 [ 0, %569 ], [ %576, %571 ]
-  %574 = phi i64 [ %567, %569 ], [ %575, %571 ]
-  %575 = add nsw i64 %574, -1
-  %576 = add nuw nsw i64 %573, 2
-  %577 = shl i64 %573, 3
-  %578 = add i64 %577, %431
-  %579 = inttoptr i64 %578 to ptr
-  %580 = load i64, ptr %579, align 8
-  %581 = xor i64 %580, -2960836687051489901
-  %582 = add i64 %570, %577
-  %583 = inttoptr i64 %582 to ptr
-  %584 = load i64, ptr %583, align 8
-  %585 = xor i64 %584, %572
-  %586 = zext i64 %581 to i128
-  %587 = zext i64 %585 to i128
-  %588 = mul nuw i128 %587, %586
-  %589 = lshr i128 %588, 64
-  %590 = xor i128 %589, %588
-  %591 = trunc i128 %590 to i64
-  %592 = icmp samesign ugt i64 %574, 1
-  br i1 %592, label %571, label %536
-593:
-  %594 = phi ptr [ %560, %546 ], [ %492, %487 ]
-  %595 = phi i64 [ %559, %546 ], [ %491, %487 ]
-  %596 = phi i64 [ %558, %546 ], [ %490, %487 ]
-  %597 = phi i64 [ %557, %546 ], [ %489, %487 ]
-  %598 = phi i64 [ %556, %546 ], [ %443, %487 ]
-  %599 = phi i64 [ %538, %546 ], [ %532, %487 ]
-  %600 = phi i64 [ %555, %546 ], [ %531, %487 ]
-  %601 = or i64 %600, 4294967296
-  %602 = add i64 %409, 64
-  %603 = inttoptr i64 %602 to ptr
-  %604 = load i64, ptr %603, align 8
-  %605 = shl i64 64, %437
-  %606 = add nsw i64 %605, -1
-  %607 = sub nsw i64 64, %437
-  %608 = lshr i64 %601, %607
-  %609 = shl nsw i64 %608, 6
-  %610 = lshr i64 %601, 32
-  %611 = trunc nuw i64 %610 to i32
-  %612 = insertelement <8 x i32> poison, i32 %611, i64 0
-  %613 = shufflevector <8 x i32> %612, <8 x i32> poison, <8 x i32> zeroinitializer
-  %614 = shl nsw i64 %429, 3
-  %615 = icmp sgt i64 %440, 3
-  %616 = and i64 %440, 2
-  %617 = icmp eq i64 %616, 0
-  %618 = inttoptr i64 %431 to ptr
-  %619 = icmp eq i64 %599, 0
-  %620 = icmp sgt i64 %598, 0
-  %621 = add nsw i64 %595, -4
-  %622 = shl i64 %621, 2
-  %623 = and i64 %622, -8
-  %624 = shl i64 %621, 3
-  %625 = add i64 %623, %596
-  %626 = inttoptr i64 %625 to ptr
-  %627 = add i64 %624, %596
-  %628 = inttoptr i64 %627 to ptr
-  br label %642
-629:
-  %630 = add i64 %409, 136
-  %631 = inttoptr i64 %630 to ptr
-  %632 = load i64, ptr %631, align 8
-  %633 = icmp slt i64 %422, %632
-  br i1 %633, label %634, label %950
-634:
-  %635 = add nsw i64 %422, 1
-  store i64 %635, ptr %421, align 8
-  %636 = load i64, ptr %603, align 8
-  %637 = load i64, ptr %428, align 8
-  %638 = shl i64 %422, 3
-  %639 = mul i64 %638, %637
-  %640 = add nsw i64 %639, %636
-  %641 = icmp slt i64 %429, 4
-  br i1 %641, label %769, label %758
-642:
-  %643 = phi i64 [ %609, %593 ], [ %755, %753 ]
-  %644 = add nsw i64 %643, %434
-  %645 = inttoptr i64 %644 to ptr
-  %646 = load <16 x i32>, ptr %645, align 64
-  %647 = shufflevector <16 x i32> %646, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %648 = icmp eq <8 x i32> %647, %613
-  %649 = bitcast <8 x i1> %648 to i8
-  %650 = icmp eq i8 %649, 0
-  br i1 %650, label %749, label %651
-651:
-  %652 = zext i8 %649 to i64
-  br label %653
-653:
-  %654 = phi i64 [ %747, %745 ], [ %652, %651 ]
-  %655 = tail call i64 @llvm.cttz.i64(i64 %654, i1 true)
-  %656 = shl nuw nsw i64 %655, 3
-  %657 = add i64 %656, %644
-  %658 = inttoptr i64 %657 to ptr
-  %659 = load i64, ptr %658, align 8
-  %660 = and i64 %659, 4294967295
-  %661 = add nsw i64 %660, -1
-  %662 = mul nsw i64 %614, %661
-  %663 = add nsw i64 %662, %604
-  br i1 %615, label %664, label %721
-664:
-  br i1 %620, label %665, label %698
-665:
-  %666 = phi i64 [ %696, %665 ], [ 0, %664 ]
-  %667 = phi i64 [ %695, %665 ], [ 0, %664 ]
-  %668 = shl nsw i64 %666, 3
-  %669 = add nsw i64 %668, %663
-  %670 = add nsw i64 %668, %431
-  %671 = inttoptr i64 %669 to ptr
-  %672 = load <4 x i64>, ptr %671, align 8
-  %673 = add i64 %669, 32
-  %674 = inttoptr i64 %673 to ptr
-  %675 = load <4 x i64>, ptr %674, align 8
-  %676 = add i64 %669, 64
-  %677 = inttoptr i64 %676 to ptr
-  %678 = load <4 x i64>, ptr %677, align 8
-  %679 = inttoptr i64 %670 to ptr
-  %680 = load <4 x i64>, ptr %679, align 8
-  %681 = add i64 %670, 32
-  %682 = inttoptr i64 %681 to ptr
-  %683 = load <4 x i64>, ptr %682, align 8
-  %684 = add i64 %670, 64
-  %685 = inttoptr i64 %684 to ptr
-  %686 = load <4 x i64>, ptr %685, align 8
-  %687 = icmp ne <4 x i64> %672, %680
-  %688 = icmp ne <4 x i64> %675, %683
-  %689 = or <4 x i1> %687, %688
-  %690 = icmp ne <4 x i64> %678, %686
-  %691 = or <4 x i1> %689, %690
-  %692 = bitcast <4 x i1> %691 to i4
-  %693 = icmp ne i4 %692, 0
-  %694 = zext i1 %693 to i64
-  %695 = or i64 %667, %694
-  %696 = add nuw nsw i64 %666, 12
-  %697 = icmp slt i64 %696, %598
-  br i1 %697, label %665, label %698
-698:
-  %699 = phi i64 [ 0, %664 ], [ %695, %665 ]
-  %700 = add nsw i64 %663, %597
-  %701 = inttoptr i64 %700 to ptr
-  %702 = load <4 x i64>, ptr %701, align 8
-  %703 = add i64 %700, %623
-  %704 = inttoptr i64 %703 to ptr
-  %705 = load <4 x i64>, ptr %704, align 8
-  %706 = add i64 %700, %624
-  %707 = inttoptr i64 %706 to ptr
-  %708 = load <4 x i64>, ptr %707, align 8
-  %709 = load <4 x i64>, ptr %594, align 8
-  %710 = load <4 x i64>, ptr %626, align 8
-  %711 = load <4 x i64>, ptr %628, align 8
-  %712 = icmp ne <4 x i64> %702, %709
-  %713 = icmp ne <4 x i64> %705, %710
-  %714 = or <4 x i1> %712, %713
-  %715 = icmp ne <4 x i64> %708, %711
-  %716 = or <4 x i1> %714, %715
-  %717 = bitcast <4 x i1> %716 to i4
-  %718 = icmp ne i4 %717, 0
-  %719 = zext i1 %718 to i64
-  %720 = or i64 %699, %719
-  br label %742
-721:
-  br i1 %617, label %729, label %722
-722:
-  %723 = inttoptr i64 %663 to ptr
-  %724 = load <2 x i64>, ptr %723, align 8
-  %725 = load <2 x i64>, ptr %618, align 8
-  %726 = icmp ne <2 x i64> %724, %725
-  %727 = bitcast <2 x i1> %726 to i2
-  %728 = zext i2 %727 to i64
-  br label %729
-729:
-  %730 = phi i64 [ %728, %722 ], [ 0, %721 ]
-  %731 = phi i64 [ 16, %722 ], [ 0, %721 ]
-  br i1 %619, label %742, label %732
-732:
-  %733 = add i64 %731, %663
-  %734 = inttoptr i64 %733 to ptr
-  %735 = load i64, ptr %734, align 8
-  %736 = add i64 %731, %431
-  %737 = inttoptr i64 %736 to ptr
-  %738 = load i64, ptr %737, align 8
-  %739 = icmp ne i64 %735, %738
-  %740 = zext i1 %739 to i64
-  %741 = or i64 %730, %740
-  br label %742
-742:
-  %743 = phi i64 [ %720, %698 ], [ %741, %732 ], [ %730, %729 ]
-  %744 = icmp eq i64 %743, 0
-  br i1 %744, label %756, label %745
-745:
-  %746 = add nsw i64 %654, -1
-  %747 = and i64 %746, %654
-  %748 = icmp eq i64 %747, 0
-  br i1 %748, label %749, label %653
-749:
-  %750 = icmp eq <8 x i32> %647, zeroinitializer
-  %751 = bitcast <8 x i1> %750 to i8
-  %752 = icmp eq i8 %751, 0
-  br i1 %752, label %753, label %629
-753:
-  %754 = add nsw i64 %643, 64
-  %755 = and i64 %754, %606
-  br label %642
-756:
-  %757 = icmp eq i64 %660, 0
-  br i1 %757, label %629, label %950
-758:
-  %759 = phi i64 [ %767, %758 ], [ 4, %634 ]
-  %760 = phi i64 [ %759, %758 ], [ 0, %634 ]
-  %761 = shl nsw i64 %760, 3
-  %762 = add nsw i64 %761, %431
-  %763 = add nsw i64 %761, %640
-  %764 = inttoptr i64 %762 to ptr
-  %765 = load <4 x i64>, ptr %764, align 8
-  %766 = inttoptr i64 %763 to ptr
-  store <4 x i64> %765, ptr %766, align 8
-  %767 = add nuw nsw i64 %759, 4
-  %768 = icmp sgt i64 %767, %429
-  br i1 %768, label %769, label %758
-769:
-  %770 = phi i64 [ 0, %634 ], [ %759, %758 ]
-  %771 = and i64 %429, 2
-  %772 = icmp eq i64 %771, 0
-  br i1 %772, label %781, label %773
-773:
-  %774 = shl nsw i64 %770, 3
-  %775 = add nsw i64 %774, %431
-  %776 = add nsw i64 %774, %640
-  %777 = inttoptr i64 %775 to ptr
-  %778 = load <2 x i64>, ptr %777, align 8
-  %779 = inttoptr i64 %776 to ptr
-  store <2 x i64> %778, ptr %779, align 8
-  %780 = or disjoint i64 %770, 2
-  br label %781
-781:
-  %782 = phi i64 [ %780, %773 ], [ %770, %769 ]
-  %783 = and i64 %429, 1
-  %784 = icmp eq i64 %783, 0
-  br i1 %784, label %792, label %785
-785:
-  %786 = shl i64 %782, 3
-  %787 = add i64 %786, %431
-  %788 = inttoptr i64 %787 to ptr
-  %789 = load i64, ptr %788, align 8
-  %790 = add i64 %786, %640
-  %791 = inttoptr i64 %790 to ptr
-  store i64 %789, ptr %791, align 8
-  br label %792
-792:
-  %793 = add i64 %409, 88
-  %794 = inttoptr i64 %793 to ptr
-  %795 = load i64, ptr %794, align 8
-  %796 = add i64 %409, 168
-  %797 = inttoptr i64 %796 to ptr
-  %798 = load i64, ptr %797, align 8
-  %799 = trunc i64 %798 to i32
-  %800 = shl i64 %422, 2
-  %801 = add i64 %795, %800
-  %802 = inttoptr i64 %801 to ptr
-  store i32 %799, ptr %802, align 4
-  %803 = and i64 %601, -4294967296
-  %804 = or i64 %803, %635
-  %805 = lshr i64 %804, %607
-  %806 = shl nsw i64 %805, 6
-  %807 = add nsw i64 %806, %434
-  %808 = inttoptr i64 %807 to ptr
-  %809 = load <16 x i32>, ptr %808, align 64
-  %810 = shufflevector <16 x i32> %809, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %811 = icmp eq <8 x i32> %810, zeroinitializer
-  %812 = bitcast <8 x i1> %811 to i8
-  %813 = icmp eq i8 %812, 0
-  br i1 %813, label %814, label %827
-814:
-  %815 = phi i64 [ %823, %814 ], [ 0, %792 ]
-  %816 = phi i64 [ %818, %814 ], [ %806, %792 ]
-  %817 = add nsw i64 %816, 64
-  %818 = and i64 %817, %606
-  %819 = add nsw i64 %818, %434
-  %820 = inttoptr i64 %819 to ptr
-  %821 = load <16 x i32>, ptr %820, align 64
-  %822 = shufflevector <16 x i32> %821, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %823 = add nuw nsw i64 %815, 1
-  %824 = icmp eq <8 x i32> %822, zeroinitializer
-  %825 = bitcast <8 x i1> %824 to i8
-  %826 = icmp eq i8 %825, 0
-  br i1 %826, label %814, label %827
-827:
-  %828 = phi i64 [ %807, %792 ], [ %819, %814 ]
-  %829 = phi i64 [ 0, %792 ], [ %823, %814 ]
-  %830 = phi i8 [ %812, %792 ], [ %825, %814 ]
-  %831 = tail call i8 @llvm.cttz.i8(i8 %830, i1 true)
-  %832 = shl nuw nsw i8 %831, 3
-  %833 = zext nneg i8 %832 to i64
-  %834 = add i64 %828, %833
-  %835 = inttoptr i64 %834 to ptr
-  store i64 %804, ptr %835, align 8
-  %836 = add i64 %409, 152
-  %837 = inttoptr i64 %836 to ptr
-  %838 = load i64, ptr %837, align 8
-  %839 = tail call i64 @llvm.smax.i64(i64 %838, i64 %829)
-  store i64 %839, ptr %837, align 8
-  br label %950
-840:
-  %841 = phi i64 [ %422, %406 ], [ %951, %950 ], [ %951, %1002 ], [ %951, %998 ]
-  %842 = icmp slt i64 %841, 0
-  br i1 %842, label %843, label %846
-843:
-  %844 = add i64 %7, 144
-  %845 = inttoptr i64 %844 to ptr
-  store i64 4, ptr %845, align 8
+  %457 = load i64, ptr %456, align 8
+  %458 = icmp eq i64 %457, 0
+  br i1 %458, label %459, label %507
+459:
+  store i64 %24, ptr %232, align 8
+  store i64 %27, ptr %234, align 8
+  br i1 %449, label %479, label %460
+460:
+  %461 = add i64 %18, 272
+  %462 = inttoptr i64 %461 to ptr
+  %463 = load i64, ptr %462, align 8
+  %464 = icmp eq i64 %463, 0
+  br i1 %464, label %479, label %465
+465:
+  %466 = add i64 %0, 88
+  %467 = inttoptr i64 %466 to ptr
+  %468 = load i64, ptr %467, align 8
+  %469 = inttoptr i64 %468 to ptr
+  %470 = tail call i64 %469(i64 %0, i64 %463)
+  %471 = and i64 %470, -257
+  %472 = icmp eq i64 %471, 2
+  br i1 %472, label %477, label %473
+473:
+  %474 = load i64, ptr %12, align 8
+  %475 = icmp eq i64 %474, 8
+  br i1 %475, label %477, label %476
+476:
+  store i64 2, ptr %12, align 8
+  br label %477
+477:
+  %478 = icmp eq i64 %470, 258
+  br label %479
+479:
+  %480 = phi i1 [ true, %459 ], [ %478, %477 ], [ true, %460 ]
+  br i1 %46, label %481, label %482
+481:
+  store i64 %21, ptr %232, align 8
+  store i64 %24, ptr %234, align 8
+  br label %482
+482:
+  br i1 %480, label %483, label %503
+483:
+  %484 = select i1 %46, i64 288, i64 280
+  %485 = add i64 %484, %18
+  %486 = inttoptr i64 %485 to ptr
+  %487 = load i64, ptr %486, align 8
+  %488 = icmp eq i64 %487, 0
+  br i1 %488, label %507, label %489
+489:
+  %490 = add i64 %0, 88
+  %491 = inttoptr i64 %490 to ptr
+  %492 = load i64, ptr %491, align 8
+  %493 = inttoptr i64 %492 to ptr
+  %494 = tail call i64 %493(i64 %0, i64 %487)
+  %495 = and i64 %494, -257
+  %496 = icmp eq i64 %495, 2
+  br i1 %496, label %501, label %497
+497:
+  %498 = load i64, ptr %12, align 8
+  %499 = icmp eq i64 %498, 8
+  br i1 %499, label %501, label %500
+500:
+  store i64 2, ptr %12, align 8
+  br label %501
+501:
+  %502 = icmp eq i64 %494, 258
+  br i1 %502, label %507, label %503
+503:
+  %504 = load i64, ptr %12, align 8
+  %505 = icmp eq i64 %504, 0
+  br i1 %505, label %506, label %507
+506:
+  store i64 1, ptr %456, align 8
+  br label %507
+507:
+  br i1 %46, label %508, label %509
+508:
+  store i64 %21, ptr %232, align 8
+  store i64 %24, ptr %234, align 8
+  br label %540
+509:
+  store i64 %24, ptr %232, align 8
+  store i64 %27, ptr %234, align 8
+  %510 = load i64, ptr %12, align 8
+  %511 = icmp eq i64 %510, 0
+  br i1 %511, label %512, label %540
+512:
+  %513 = add i64 %0, 248
+  %514 = inttoptr i64 %513 to ptr
+  %515 = load i64, ptr %514, align 8
+  %516 = icmp eq i64 %515, 0
+  br i1 %516, label %517, label %521
+517:
+  %518 = load i64, ptr %9, align 8
+  %519 = load i64, ptr %65, align 8
+  %520 = icmp sgt i64 %518, %519
+  br i1 %520, label %521, label %540
+521:
   store i64 4, ptr %12, align 8
-  br label %1087
-846:
-  %847 = icmp eq i64 %841, %422
-  br i1 %847, label %848, label %932
-848:
-  %849 = load i64, ptr %408, align 8
-  %850 = add i64 %849, 120
-  %851 = inttoptr i64 %850 to ptr
-  %852 = load i64, ptr %851, align 8
-  %853 = add i64 %849, 184
+  br label %540
+522:
+  %523 = phi i64 [ %177, %143 ], [ 0, %103 ], [ %191, %178 ]
+  %524 = icmp eq i64 %523, 0
+  %525 = and i1 %46, %524
+  br i1 %525, label %195, label %230
+526:
+  %527 = add i64 %0, 88
+  %528 = inttoptr i64 %527 to ptr
+  %529 = load i64, ptr %528, align 8
+  %530 = inttoptr i64 %529 to ptr
+  %531 = tail call i64 %530(i64 %0, i64 %260)
+  %532 = and i64 %531, -257
+  %533 = icmp eq i64 %532, 2
+  br i1 %533, label %538, label %534
+534:
+  %535 = load i64, ptr %12, align 8
+  %536 = icmp eq i64 %535, 8
+  br i1 %536, label %538, label %537
+537:
+  store i64 2, ptr %12, align 8
+  br label %538
+538:
+  %539 = icmp eq i64 %531, 258
+  br i1 %539, label %264, label %443
+540:
+  %541 = load i64, ptr %12, align 8
+  %542 = and i64 %541, 2
+  %543 = icmp eq i64 %542, 0
+  br i1 %543, label %545, label %544
+544:
+  store i64 %10, ptr %9, align 8
+  br label %545
+545:
+  %546 = icmp eq i64 %7, 0
+  br i1 %546, label %1240, label %547
+547:
+  %548 = load i64, ptr %12, align 8
+  %549 = icmp eq i64 %548, 0
+  br i1 %549, label %550, label %1240
+550:
+  %551 = load i64, ptr %9, align 8
+  %552 = add i64 %0, 208
+  %553 = inttoptr i64 %552 to ptr
+  %554 = load i64, ptr %553, align 8
+  %555 = icmp sgt i64 %551, %554
+  br i1 %555, label %556, label %559
+556:
+  %557 = add i64 %7, 144
+  %558 = inttoptr i64 %557 to ptr
+  store i64 0, ptr %558, align 8
+  store i64 4, ptr %12, align 8
+  br label %1240
+559:
+  %560 = add i64 %7, 64
+  %561 = inttoptr i64 %560 to ptr
+  %562 = load i64, ptr %561, align 8
+  %563 = add i64 %0, 32
+  %564 = inttoptr i64 %563 to ptr
+  %565 = load i64, ptr %564, align 8
+  %566 = add i64 %0, 192
+  %567 = inttoptr i64 %566 to ptr
+  %568 = load i64, ptr %567, align 8
+  %569 = add i64 %0, 176
+  %570 = inttoptr i64 %569 to ptr
+  %571 = load i64, ptr %570, align 8
+  %572 = icmp sgt i64 %551, %10
+  %573 = add i64 %562, 120
+  %574 = inttoptr i64 %573 to ptr
+  %575 = load i64, ptr %574, align 8
+  br i1 %572, label %576, label %993
+576:
+  %577 = add i64 %0, 200
+  %578 = inttoptr i64 %577 to ptr
+  %579 = load i64, ptr %578, align 8
+  %580 = shl i64 %10, 3
+  %581 = inttoptr i64 %562 to ptr
+  %582 = load i64, ptr %581, align 8
+  %583 = mul nsw i64 %582, %580
+  %584 = add nsw i64 %583, %579
+  %585 = add i64 %562, 96
+  %586 = inttoptr i64 %585 to ptr
+  %587 = load i64, ptr %586, align 8
+  %588 = add i64 %562, 104
+  %589 = inttoptr i64 %588 to ptr
+  %590 = load i64, ptr %589, align 8
+  %591 = add i64 %562, 432
+  %592 = inttoptr i64 %591 to ptr
+  %593 = load i64, ptr %592, align 8
+  %594 = icmp sgt i64 %593, 4
+  br i1 %594, label %595, label %686
+595:
+  %596 = tail call i64 @llvm.usub.sat.i64(i64 %593, i64 12)
+  %597 = icmp samesign ult i64 %593, 13
+  br i1 %597, label %640, label %598
+598:
+  %599 = phi i64 [ %638, %598 ], [ 0, %595 ]
+  %600 = phi i64 [ %637, %598 ], [ -7046029254386353131, %595 ]
+  %601 = shl nsw i64 %599, 3
+  %602 = add nsw i64 %601, %584
+  %603 = inttoptr i64 %602 to ptr
+  %604 = load <8 x i32>, ptr %603, align 8
+  %605 = add i64 %602, 32
+  %606 = inttoptr i64 %605 to ptr
+  %607 = load <8 x i32>, ptr %606, align 8
+  %608 = add i64 %602, 64
+  %609 = inttoptr i64 %608 to ptr
+  %610 = load <8 x i32>, ptr %609, align 8
+  %611 = add <8 x i32> %604, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %612 = bitcast <8 x i32> %611 to <4 x i64>
+  %613 = bitcast <8 x i32> %611 to <4 x i64>
+  %614 = and <4 x i64> %613, splat (i64 4294967295)
+  %615 = lshr <4 x i64> %612, splat (i64 32)
+  %616 = mul nuw <4 x i64> %614, %615
+  %617 = add <8 x i32> %607, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %618 = bitcast <8 x i32> %617 to <4 x i64>
+  %619 = bitcast <8 x i32> %617 to <4 x i64>
+  %620 = and <4 x i64> %619, splat (i64 4294967295)
+  %621 = lshr <4 x i64> %618, splat (i64 32)
+  %622 = mul nuw <4 x i64> %620, %621
+  %623 = add <8 x i32> %610, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %624 = bitcast <8 x i32> %623 to <4 x i64>
+  %625 = bitcast <8 x i32> %623 to <4 x i64>
+  %626 = and <4 x i64> %625, splat (i64 4294967295)
+  %627 = lshr <4 x i64> %624, splat (i64 32)
+  %628 = mul nuw <4 x i64> %626, %627
+  %629 = add <4 x i64> %622, %616
+  %630 = add <4 x i64> %629, %628
+  %631 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %630)
+  %632 = xor i64 %631, %600
+  %633 = zext i64 %632 to i128
+  %634 = mul nuw i128 %633, 15485907386658061715
+  %635 = lshr i128 %634, 64
+  %636 = xor i128 %635, %634
+  %637 = trunc i128 %636 to i64
+  %638 = add nuw nsw i64 %599, 12
+  %639 = icmp slt i64 %638, %596
+  br i1 %639, label %598, label %640
+640:
+  %641 = phi i64 [ -7046029254386353131, %595 ], [ %637, %598 ]
+  %642 = shl nsw i64 %596, 3
+  %643 = add nsw i64 %642, %584
+  %644 = sub nsw i64 %593, %596
+  %645 = inttoptr i64 %643 to ptr
+  %646 = load <8 x i32>, ptr %645, align 8
+  %647 = shl i64 %644, 2
+  %648 = and i64 %647, -8
+  %649 = add i64 %643, -16
+  %650 = add i64 %649, %648
+  %651 = inttoptr i64 %650 to ptr
+  %652 = load <8 x i32>, ptr %651, align 8
+  %653 = shl i64 %593, 3
+  %654 = add i64 %584, -32
+  %655 = add i64 %654, %653
+  %656 = inttoptr i64 %655 to ptr
+  %657 = load <8 x i32>, ptr %656, align 8
+  %658 = add <8 x i32> %646, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %659 = bitcast <8 x i32> %658 to <4 x i64>
+  %660 = bitcast <8 x i32> %658 to <4 x i64>
+  %661 = and <4 x i64> %660, splat (i64 4294967295)
+  %662 = lshr <4 x i64> %659, splat (i64 32)
+  %663 = mul nuw <4 x i64> %661, %662
+  %664 = add <8 x i32> %652, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %665 = bitcast <8 x i32> %664 to <4 x i64>
+  %666 = bitcast <8 x i32> %664 to <4 x i64>
+  %667 = and <4 x i64> %666, splat (i64 4294967295)
+  %668 = lshr <4 x i64> %665, splat (i64 32)
+  %669 = mul nuw <4 x i64> %667, %668
+  %670 = add <8 x i32> %657, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %671 = bitcast <8 x i32> %670 to <4 x i64>
+  %672 = bitcast <8 x i32> %670 to <4 x i64>
+  %673 = and <4 x i64> %672, splat (i64 4294967295)
+  %674 = lshr <4 x i64> %671, splat (i64 32)
+  %675 = mul nuw <4 x i64> %673, %674
+  %676 = add <4 x i64> %669, %663
+  %677 = add <4 x i64> %676, %675
+  %678 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %677)
+  %679 = xor i64 %678, %641
+  %680 = zext i64 %679 to i128
+  %681 = mul nuw i128 %680, 15485907386658061715
+  %682 = lshr i128 %681, 64
+  %683 = xor i128 %682, %681
+  %684 = trunc i128 %683 to i64
+  %685 = and i64 %593, 1
+  br label %746
+686:
+  %687 = add nsw i64 %593, -1
+  %688 = icmp slt i64 %593, 2
+  br i1 %688, label %689, label %714
+689:
+  %690 = phi i64 [ -7046029254386353131, %714 ], [ -7046029254386353131, %686 ], [ %744, %724 ]
+  %691 = and i64 %593, 1
+  %692 = icmp eq i64 %691, 0
+  br i1 %692, label %699, label %693
+693:
+  %694 = shl i64 %687, 3
+  %695 = add i64 %694, %584
+  %696 = inttoptr i64 %695 to ptr
+  %697 = load i64, ptr %696, align 8
+  %698 = xor i64 %697, %690
+  br label %699
+699:
+  %700 = phi i64 [ %698, %693 ], [ %690, %689 ]
+  %701 = lshr i64 %700, 32
+  %702 = xor i64 %701, %700
+  %703 = mul i64 %702, -2960836687051489901
+  %704 = lshr i64 %703, 32
+  %705 = xor i64 %704, %703
+  %706 = mul i64 %705, -2960836687051489901
+  %707 = lshr i64 %706, 32
+  %708 = xor i64 %707, %706
+  %709 = tail call i64 @llvm.usub.sat.i64(i64 %593, i64 12)
+  %710 = shl nsw i64 %709, 3
+  %711 = add nsw i64 %710, %584
+  %712 = sub nsw i64 %593, %709
+  %713 = inttoptr i64 %711 to ptr
+  br label %746
+714:
+  %715 = and i64 %687, -9223372036854775807
+  %716 = icmp eq i64 %715, 1
+  %717 = icmp ne i64 %593, 2
+  %718 = zext i1 %717 to i64
+  %719 = zext i1 %716 to i64
+  %720 = add nuw nsw i64 %719, %718
+  %721 = icmp eq i64 %720, 0
+  br i1 %721, label %689, label %722
+722:
+  %723 = add i64 %584, 8
+  br label %724
+724:
+  %725 = phi i64 [ -7046029254386353131, %722 ], [ %744, %724 ]
+  %726 = phi i64 [ 0, %722 ], [ %729, %724 ]
+  %727 = phi i64 [ %720, %722 ], [ %728, %724 ]
+  %728 = add nsw i64 %727, -1
+  %729 = add nuw nsw i64 %726, 2
+  %730 = shl i64 %726, 3
+  %731 = add i64 %730, %584
+  %732 = inttoptr i64 %731 to ptr
+  %733 = load i64, ptr %732, align 8
+  %734 = xor i64 %733, -2960836687051489901
+  %735 = add i64 %723, %730
+  %736 = inttoptr i64 %735 to ptr
+  %737 = load i64, ptr %736, align 8
+  %738 = xor i64 %737, %725
+  %739 = zext i64 %734 to i128
+  %740 = zext i64 %738 to i128
+  %741 = mul nuw i128 %740, %739
+  %742 = lshr i128 %741, 64
+  %743 = xor i128 %742, %741
+  %744 = trunc i128 %743 to i64
+  %745 = icmp samesign ugt i64 %727, 1
+  br i1 %745, label %724, label %689
+746:
+  %747 = phi ptr [ %713, %699 ], [ %645, %640 ]
+  %748 = phi i64 [ %712, %699 ], [ %644, %640 ]
+  %749 = phi i64 [ %711, %699 ], [ %643, %640 ]
+  %750 = phi i64 [ %710, %699 ], [ %642, %640 ]
+  %751 = phi i64 [ %709, %699 ], [ %596, %640 ]
+  %752 = phi i64 [ %691, %699 ], [ %685, %640 ]
+  %753 = phi i64 [ %708, %699 ], [ %684, %640 ]
+  %754 = or i64 %753, 4294967296
+  %755 = add i64 %562, 64
+  %756 = inttoptr i64 %755 to ptr
+  %757 = load i64, ptr %756, align 8
+  %758 = shl i64 64, %590
+  %759 = add nsw i64 %758, -1
+  %760 = sub nsw i64 64, %590
+  %761 = lshr i64 %754, %760
+  %762 = shl nsw i64 %761, 6
+  %763 = lshr i64 %754, 32
+  %764 = trunc nuw i64 %763 to i32
+  %765 = insertelement <8 x i32> poison, i32 %764, i64 0
+  %766 = shufflevector <8 x i32> %765, <8 x i32> poison, <8 x i32> zeroinitializer
+  %767 = shl nsw i64 %582, 3
+  %768 = icmp sgt i64 %593, 3
+  %769 = and i64 %593, 2
+  %770 = icmp eq i64 %769, 0
+  %771 = inttoptr i64 %584 to ptr
+  %772 = icmp eq i64 %752, 0
+  %773 = icmp sgt i64 %751, 0
+  %774 = add nsw i64 %748, -4
+  %775 = shl i64 %774, 2
+  %776 = and i64 %775, -8
+  %777 = shl i64 %774, 3
+  %778 = add i64 %776, %749
+  %779 = inttoptr i64 %778 to ptr
+  %780 = add i64 %777, %749
+  %781 = inttoptr i64 %780 to ptr
+  br label %795
+782:
+  %783 = add i64 %562, 136
+  %784 = inttoptr i64 %783 to ptr
+  %785 = load i64, ptr %784, align 8
+  %786 = icmp slt i64 %575, %785
+  br i1 %786, label %787, label %1103
+787:
+  %788 = add nsw i64 %575, 1
+  store i64 %788, ptr %574, align 8
+  %789 = load i64, ptr %756, align 8
+  %790 = load i64, ptr %581, align 8
+  %791 = shl i64 %575, 3
+  %792 = mul i64 %791, %790
+  %793 = add nsw i64 %792, %789
+  %794 = icmp slt i64 %582, 4
+  br i1 %794, label %922, label %911
+795:
+  %796 = phi i64 [ %762, %746 ], [ %908, %906 ]
+  %797 = add nsw i64 %796, %587
+  %798 = inttoptr i64 %797 to ptr
+  %799 = load <16 x i32>, ptr %798, align 64
+  %800 = shufflevector <16 x i32> %799, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %801 = icmp eq <8 x i32> %800, %766
+  %802 = bitcast <8 x i1> %801 to i8
+  %803 = icmp eq i8 %802, 0
+  br i1 %803, label %902, label %804
+804:
+  %805 = zext i8 %802 to i64
+  br label %806
+806:
+  %807 = phi i64 [ %900, %898 ], [ %805, %804 ]
+  %808 = tail call i64 @llvm.cttz.i64(i64 %807, i1 true)
+  %809 = shl nuw nsw i64 %808, 3
+  %810 = add i64 %809, %797
+  %811 = inttoptr i64 %810 to ptr
+  %812 = load i64, ptr %811, align 8
+  %813 = and i64 %812, 4294967295
+  %814 = add nsw i64 %813, -1
+  %815 = mul nsw i64 %767, %814
+  %816 = add nsw i64 %815, %757
+  br i1 %768, label %817, label %874
+817:
+  br i1 %773, label %818, label %851
+818:
+  %819 = phi i64 [ %849, %818 ], [ 0, %817 ]
+  %820 = phi i64 [ %848, %818 ], [ 0, %817 ]
+  %821 = shl nsw i64 %819, 3
+  %822 = add nsw i64 %821, %816
+  %823 = add nsw i64 %821, %584
+  %824 = inttoptr i64 %822 to ptr
+  %825 = load <4 x i64>, ptr %824, align 8
+  %826 = add i64 %822, 32
+  %827 = inttoptr i64 %826 to ptr
+  %828 = load <4 x i64>, ptr %827, align 8
+  %829 = add i64 %822, 64
+  %830 = inttoptr i64 %829 to ptr
+  %831 = load <4 x i64>, ptr %830, align 8
+  %832 = inttoptr i64 %823 to ptr
+  %833 = load <4 x i64>, ptr %832, align 8
+  %834 = add i64 %823, 32
+  %835 = inttoptr i64 %834 to ptr
+  %836 = load <4 x i64>, ptr %835, align 8
+  %837 = add i64 %823, 64
+  %838 = inttoptr i64 %837 to ptr
+  %839 = load <4 x i64>, ptr %838, align 8
+  %840 = icmp ne <4 x i64> %825, %833
+  %841 = icmp ne <4 x i64> %828, %836
+  %842 = or <4 x i1> %840, %841
+  %843 = icmp ne <4 x i64> %831, %839
+  %844 = or <4 x i1> %842, %843
+  %845 = bitcast <4 x i1> %844 to i4
+  %846 = icmp ne i4 %845, 0
+  %847 = zext i1 %846 to i64
+  %848 = or i64 %820, %847
+  %849 = add nuw nsw i64 %819, 12
+  %850 = icmp slt i64 %849, %751
+  br i1 %850, label %818, label %851
+851:
+  %852 = phi i64 [ 0, %817 ], [ %848, %818 ]
+  %853 = add nsw i64 %816, %750
   %854 = inttoptr i64 %853 to ptr
-  %855 = load i64, ptr %854, align 8
-  %856 = add nsw i64 %855, 1
-  %857 = add i64 %7, 112
-  %858 = inttoptr i64 %857 to ptr
-  %859 = load i64, ptr %858, align 8
-  %860 = icmp sgt i64 %852, %859
-  %861 = zext i1 %860 to i64
-  %862 = add nsw i64 %856, %861
-  %863 = add i64 %7, 104
-  %864 = inttoptr i64 %863 to ptr
-  %865 = load i64, ptr %864, align 8
-  %866 = add i64 %0, 232
-  %867 = inttoptr i64 %866 to ptr
-  %868 = load i64, ptr %867, align 8
-  %869 = add nsw i64 %868, %865
-  %870 = add i64 %7, 120
-  %871 = inttoptr i64 %870 to ptr
-  %872 = load i64, ptr %871, align 8
-  %873 = tail call i64 @llvm.smax.i64(i64 %872, i64 %862)
-  %874 = add i64 %7, 96
-  %875 = inttoptr i64 %874 to ptr
-  %876 = load i64, ptr %875, align 8
-  %877 = sub nsw i64 %852, %876
-  %878 = add i64 %7, 32
-  br label %881
-879:
-  %880 = icmp eq i64 %883, 4
-  br i1 %880, label %1010, label %881
-881:
-  %882 = phi i64 [ 0, %848 ], [ %883, %879 ]
-  %883 = add nuw nsw i64 %882, 1
-  switch i64 %882, label %1009 [
-    i64 0, label %884
-    i64 3, label %895
-    i64 1, label %893
-    i64 2, label %894
-  ]
-884:
-  %885 = phi i64 [ %873, %895 ], [ %852, %893 ], [ %877, %894 ], [ %869, %881 ]
-  %886 = shl nuw nsw i64 %882, 3
-  %887 = add i64 %886, %7
-  %888 = inttoptr i64 %887 to ptr
-  store i64 %885, ptr %888, align 8
-  %889 = add i64 %878, %886
+  %855 = load <4 x i64>, ptr %854, align 8
+  %856 = add i64 %853, %776
+  %857 = inttoptr i64 %856 to ptr
+  %858 = load <4 x i64>, ptr %857, align 8
+  %859 = add i64 %853, %777
+  %860 = inttoptr i64 %859 to ptr
+  %861 = load <4 x i64>, ptr %860, align 8
+  %862 = load <4 x i64>, ptr %747, align 8
+  %863 = load <4 x i64>, ptr %779, align 8
+  %864 = load <4 x i64>, ptr %781, align 8
+  %865 = icmp ne <4 x i64> %855, %862
+  %866 = icmp ne <4 x i64> %858, %863
+  %867 = or <4 x i1> %865, %866
+  %868 = icmp ne <4 x i64> %861, %864
+  %869 = or <4 x i1> %867, %868
+  %870 = bitcast <4 x i1> %869 to i4
+  %871 = icmp ne i4 %870, 0
+  %872 = zext i1 %871 to i64
+  %873 = or i64 %852, %872
+  br label %895
+874:
+  br i1 %770, label %882, label %875
+875:
+  %876 = inttoptr i64 %816 to ptr
+  %877 = load <2 x i64>, ptr %876, align 8
+  %878 = load <2 x i64>, ptr %771, align 8
+  %879 = icmp ne <2 x i64> %877, %878
+  %880 = bitcast <2 x i1> %879 to i2
+  %881 = zext i2 %880 to i64
+  br label %882
+882:
+  %883 = phi i64 [ %881, %875 ], [ 0, %874 ]
+  %884 = phi i64 [ 16, %875 ], [ 0, %874 ]
+  br i1 %772, label %895, label %885
+885:
+  %886 = add i64 %884, %816
+  %887 = inttoptr i64 %886 to ptr
+  %888 = load i64, ptr %887, align 8
+  %889 = add i64 %884, %584
   %890 = inttoptr i64 %889 to ptr
   %891 = load i64, ptr %890, align 8
-  %892 = icmp eq i64 %891, 0
-  br i1 %892, label %879, label %896
-893:
-  br label %884
-894:
-  br label %884
+  %892 = icmp ne i64 %888, %891
+  %893 = zext i1 %892 to i64
+  %894 = or i64 %883, %893
+  br label %895
 895:
-  br label %884
-896:
-  %897 = shl i64 %885, 1
-  %898 = and i64 %897, 4294967294
-  %899 = or disjoint i64 %898, 1
-  %900 = load i64, ptr %3, align 8
-  %901 = icmp slt i64 %885, 1073741824
-  %902 = select i1 %901, i64 %899, i64 0
-  %903 = shl i64 %891, 3
-  %904 = add i64 %900, %903
-  %905 = inttoptr i64 %904 to ptr
-  store i64 %902, ptr %905, align 8
-  br label %879
+  %896 = phi i64 [ %873, %851 ], [ %894, %885 ], [ %883, %882 ]
+  %897 = icmp eq i64 %896, 0
+  br i1 %897, label %909, label %898
+898:
+  %899 = add nsw i64 %807, -1
+  %900 = and i64 %899, %807
+  %901 = icmp eq i64 %900, 0
+  br i1 %901, label %902, label %806
+902:
+  %903 = icmp eq <8 x i32> %800, zeroinitializer
+  %904 = bitcast <8 x i1> %903 to i8
+  %905 = icmp eq i8 %904, 0
+  br i1 %905, label %906, label %782
 906:
-  %907 = icmp eq i64 %415, 0
-  br i1 %907, label %908, label %939
-908:
-  %909 = add i64 %412, 280
-  %910 = inttoptr i64 %909 to ptr
-  %911 = load i64, ptr %910, align 8
-  %912 = icmp eq i64 %911, 0
-  br i1 %912, label %1087, label %913
-913:
-  %914 = add i64 %0, 88
-  %915 = inttoptr i64 %914 to ptr
-  %916 = load i64, ptr %915, align 8
-  %917 = inttoptr i64 %916 to ptr
-  %918 = tail call i64 %917(i64 %0, i64 %911)
-  %919 = and i64 %918, -257
-  %920 = icmp eq i64 %919, 2
-  br i1 %920, label %925, label %921
-921:
-  %922 = load i64, ptr %12, align 8
-  %923 = icmp eq i64 %922, 8
-  br i1 %923, label %925, label %924
-924:
-  store i64 2, ptr %12, align 8
-  br label %925
-925:
-  %926 = icmp eq i64 %918, 258
-  br i1 %926, label %1087, label %927
-927:
-  %928 = add i64 %7, 144
-  %929 = inttoptr i64 %928 to ptr
-  br i1 %419, label %930, label %931
-930:
-  store i64 5, ptr %929, align 8
-  store i64 4, ptr %12, align 8
-  br label %1087
-931:
-  store i64 6, ptr %929, align 8
-  store i64 4, ptr %12, align 8
-  br label %1087
-932:
-  %933 = icmp eq i64 %415, 0
-  br i1 %933, label %1087, label %934
+  %907 = add nsw i64 %796, 64
+  %908 = and i64 %907, %759
+  br label %795
+909:
+  %910 = icmp eq i64 %813, 0
+  br i1 %910, label %782, label %1103
+911:
+  %912 = phi i64 [ %920, %911 ], [ 4, %787 ]
+  %913 = phi i64 [ %912, %911 ], [ 0, %787 ]
+  %914 = shl nsw i64 %913, 3
+  %915 = add nsw i64 %914, %584
+  %916 = add nsw i64 %914, %793
+  %917 = inttoptr i64 %915 to ptr
+  %918 = load <4 x i64>, ptr %917, align 8
+  %919 = inttoptr i64 %916 to ptr
+  store <4 x i64> %918, ptr %919, align 8
+  %920 = add nuw nsw i64 %912, 4
+  %921 = icmp sgt i64 %920, %582
+  br i1 %921, label %922, label %911
+922:
+  %923 = phi i64 [ 0, %787 ], [ %912, %911 ]
+  %924 = and i64 %582, 2
+  %925 = icmp eq i64 %924, 0
+  br i1 %925, label %934, label %926
+926:
+  %927 = shl nsw i64 %923, 3
+  %928 = add nsw i64 %927, %584
+  %929 = add nsw i64 %927, %793
+  %930 = inttoptr i64 %928 to ptr
+  %931 = load <2 x i64>, ptr %930, align 8
+  %932 = inttoptr i64 %929 to ptr
+  store <2 x i64> %931, ptr %932, align 8
+  %933 = or disjoint i64 %923, 2
+  br label %934
 934:
-  %935 = add i64 %0, 56
-  %936 = inttoptr i64 %935 to ptr
-  %937 = add i64 %0, 64
-  %938 = inttoptr i64 %937 to ptr
-  br label %939
-939:
-  %940 = phi ptr [ %938, %934 ], [ %1017, %906 ]
-  %941 = phi ptr [ %936, %934 ], [ %1015, %906 ]
-  store i64 %415, ptr %941, align 8
-  store i64 %418, ptr %940, align 8
-  %942 = load i64, ptr %411, align 8
-  %943 = add i64 %942, 288
+  %935 = phi i64 [ %933, %926 ], [ %923, %922 ]
+  %936 = and i64 %582, 1
+  %937 = icmp eq i64 %936, 0
+  br i1 %937, label %945, label %938
+938:
+  %939 = shl i64 %935, 3
+  %940 = add i64 %939, %584
+  %941 = inttoptr i64 %940 to ptr
+  %942 = load i64, ptr %941, align 8
+  %943 = add i64 %939, %793
   %944 = inttoptr i64 %943 to ptr
-  %945 = load i64, ptr %944, align 8
-  %946 = icmp eq i64 %945, 0
-  br i1 %946, label %1087, label %1054
-947:
-  %948 = add i64 %7, 144
-  %949 = inttoptr i64 %948 to ptr
-  store i64 6, ptr %949, align 8
+  store i64 %942, ptr %944, align 8
+  br label %945
+945:
+  %946 = add i64 %562, 88
+  %947 = inttoptr i64 %946 to ptr
+  %948 = load i64, ptr %947, align 8
+  %949 = add i64 %562, 168
+  %950 = inttoptr i64 %949 to ptr
+  %951 = load i64, ptr %950, align 8
+  %952 = trunc i64 %951 to i32
+  %953 = shl i64 %575, 2
+  %954 = add i64 %948, %953
+  %955 = inttoptr i64 %954 to ptr
+  store i32 %952, ptr %955, align 4
+  %956 = and i64 %754, -4294967296
+  %957 = or i64 %956, %788
+  %958 = lshr i64 %957, %760
+  %959 = shl nsw i64 %958, 6
+  %960 = add nsw i64 %959, %587
+  %961 = inttoptr i64 %960 to ptr
+  %962 = load <16 x i32>, ptr %961, align 64
+  %963 = shufflevector <16 x i32> %962, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %964 = icmp eq <8 x i32> %963, zeroinitializer
+  %965 = bitcast <8 x i1> %964 to i8
+  %966 = icmp eq i8 %965, 0
+  br i1 %966, label %967, label %980
+967:
+  %968 = phi i64 [ %976, %967 ], [ 0, %945 ]
+  %969 = phi i64 [ %971, %967 ], [ %959, %945 ]
+  %970 = add nsw i64 %969, 64
+  %971 = and i64 %970, %759
+  %972 = add nsw i64 %971, %587
+  %973 = inttoptr i64 %972 to ptr
+  %974 = load <16 x i32>, ptr %973, align 64
+  %975 = shufflevector <16 x i32> %974, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %976 = add nuw nsw i64 %968, 1
+  %977 = icmp eq <8 x i32> %975, zeroinitializer
+  %978 = bitcast <8 x i1> %977 to i8
+  %979 = icmp eq i8 %978, 0
+  br i1 %979, label %967, label %980
+980:
+  %981 = phi i64 [ %960, %945 ], [ %972, %967 ]
+  %982 = phi i64 [ 0, %945 ], [ %976, %967 ]
+  %983 = phi i8 [ %965, %945 ], [ %978, %967 ]
+  %984 = tail call i8 @llvm.cttz.i8(i8 %983, i1 true)
+  %985 = shl nuw nsw i8 %984, 3
+  %986 = zext nneg i8 %985 to i64
+  %987 = add i64 %981, %986
+  %988 = inttoptr i64 %987 to ptr
+  store i64 %957, ptr %988, align 8
+  %989 = add i64 %562, 152
+  %990 = inttoptr i64 %989 to ptr
+  %991 = load i64, ptr %990, align 8
+  %992 = tail call i64 @llvm.smax.i64(i64 %991, i64 %982)
+  store i64 %992, ptr %990, align 8
+  br label %1103
+993:
+  %994 = phi i64 [ %575, %559 ], [ %1104, %1103 ], [ %1104, %1155 ], [ %1104, %1151 ]
+  %995 = icmp slt i64 %994, 0
+  br i1 %995, label %996, label %999
+996:
+  %997 = add i64 %7, 144
+  %998 = inttoptr i64 %997 to ptr
+  store i64 4, ptr %998, align 8
   store i64 4, ptr %12, align 8
-  br label %1087
-950:
-  %951 = phi i64 [ %422, %827 ], [ -1, %629 ], [ %661, %756 ]
-  %952 = add i64 %7, 136
-  %953 = inttoptr i64 %952 to ptr
-  %954 = load i64, ptr %953, align 8
-  %955 = icmp eq i64 %954, 0
-  br i1 %955, label %840, label %956
-956:
-  %957 = add i64 %7, 128
-  %958 = inttoptr i64 %957 to ptr
-  %959 = load i64, ptr %958, align 8
-  %960 = add i64 %427, 8
-  %961 = mul i64 %954, %960
-  %962 = add nsw i64 %959, %961
-  %963 = load i64, ptr %408, align 8
-  %964 = add i64 %963, 168
-  %965 = inttoptr i64 %964 to ptr
-  %966 = load i64, ptr %965, align 8
-  %967 = trunc i64 %966 to i32
-  %968 = inttoptr i64 %962 to ptr
-  store i32 %967, ptr %968, align 4
-  %969 = trunc i64 %951 to i32
-  %970 = add i64 %962, 4
-  %971 = inttoptr i64 %970 to ptr
-  store i32 %969, ptr %971, align 4
-  %972 = add nsw i64 %962, 8
-  %973 = add nsw i64 %954, -1
-  %974 = icmp sgt i64 %954, 4
-  br i1 %974, label %975, label %986
-975:
-  %976 = phi i64 [ %984, %975 ], [ 4, %956 ]
-  %977 = phi i64 [ %976, %975 ], [ 0, %956 ]
-  %978 = shl nsw i64 %977, 3
-  %979 = add nsw i64 %978, %418
-  %980 = add nsw i64 %978, %972
-  %981 = inttoptr i64 %979 to ptr
-  %982 = load <4 x i64>, ptr %981, align 8
-  %983 = inttoptr i64 %980 to ptr
-  store <4 x i64> %982, ptr %983, align 8
-  %984 = add nuw nsw i64 %976, 4
-  %985 = icmp slt i64 %984, %954
-  br i1 %985, label %975, label %986
-986:
-  %987 = phi i64 [ 0, %956 ], [ %976, %975 ]
-  %988 = and i64 %973, 2
-  %989 = icmp eq i64 %988, 0
-  br i1 %989, label %998, label %990
-990:
-  %991 = shl nsw i64 %987, 3
-  %992 = add nsw i64 %991, %418
-  %993 = add nsw i64 %991, %972
-  %994 = inttoptr i64 %992 to ptr
-  %995 = load <2 x i64>, ptr %994, align 8
-  %996 = inttoptr i64 %993 to ptr
-  store <2 x i64> %995, ptr %996, align 8
-  %997 = or disjoint i64 %987, 2
-  br label %998
-998:
-  %999 = phi i64 [ %997, %990 ], [ %987, %986 ]
-  %1000 = and i64 %973, 1
-  %1001 = icmp eq i64 %1000, 0
-  br i1 %1001, label %840, label %1002
-1002:
-  %1003 = shl i64 %999, 3
-  %1004 = add i64 %1003, %418
-  %1005 = inttoptr i64 %1004 to ptr
-  %1006 = load i64, ptr %1005, align 8
-  %1007 = add i64 %1003, %972
-  %1008 = inttoptr i64 %1007 to ptr
-  store i64 %1006, ptr %1008, align 8
-  br label %840
-1009:
-  unreachable
-1010:
-  %1011 = add i64 %0, 184
-  %1012 = inttoptr i64 %1011 to ptr
-  %1013 = load i64, ptr %1012, align 8
-  %1014 = add i64 %0, 56
-  %1015 = inttoptr i64 %1014 to ptr
-  store i64 %418, ptr %1015, align 8
-  %1016 = add i64 %0, 64
+  br label %1240
+999:
+  %1000 = icmp eq i64 %994, %575
+  br i1 %1000, label %1001, label %1085
+1001:
+  %1002 = load i64, ptr %561, align 8
+  %1003 = add i64 %1002, 120
+  %1004 = inttoptr i64 %1003 to ptr
+  %1005 = load i64, ptr %1004, align 8
+  %1006 = add i64 %1002, 184
+  %1007 = inttoptr i64 %1006 to ptr
+  %1008 = load i64, ptr %1007, align 8
+  %1009 = add nsw i64 %1008, 1
+  %1010 = add i64 %7, 112
+  %1011 = inttoptr i64 %1010 to ptr
+  %1012 = load i64, ptr %1011, align 8
+  %1013 = icmp sgt i64 %1005, %1012
+  %1014 = zext i1 %1013 to i64
+  %1015 = add nsw i64 %1009, %1014
+  %1016 = add i64 %7, 104
   %1017 = inttoptr i64 %1016 to ptr
-  store i64 %1013, ptr %1017, align 8
-  %1018 = load i64, ptr %411, align 8
-  %1019 = add i64 %1018, 272
+  %1018 = load i64, ptr %1017, align 8
+  %1019 = add i64 %0, 232
   %1020 = inttoptr i64 %1019 to ptr
   %1021 = load i64, ptr %1020, align 8
-  %1022 = icmp eq i64 %1021, 0
-  br i1 %1022, label %906, label %1023
-1023:
-  %1024 = add i64 %0, 88
-  %1025 = inttoptr i64 %1024 to ptr
-  %1026 = load i64, ptr %1025, align 8
-  %1027 = inttoptr i64 %1026 to ptr
-  %1028 = tail call i64 %1027(i64 %0, i64 %1021)
-  %1029 = and i64 %1028, -257
-  %1030 = icmp eq i64 %1029, 2
-  br i1 %1030, label %1035, label %1031
-1031:
-  %1032 = load i64, ptr %12, align 8
-  %1033 = icmp eq i64 %1032, 8
-  br i1 %1033, label %1035, label %1034
+  %1022 = add nsw i64 %1021, %1018
+  %1023 = add i64 %7, 120
+  %1024 = inttoptr i64 %1023 to ptr
+  %1025 = load i64, ptr %1024, align 8
+  %1026 = tail call i64 @llvm.smax.i64(i64 %1025, i64 %1015)
+  %1027 = add i64 %7, 96
+  %1028 = inttoptr i64 %1027 to ptr
+  %1029 = load i64, ptr %1028, align 8
+  %1030 = sub nsw i64 %1005, %1029
+  %1031 = add i64 %7, 32
+  br label %1034
+1032:
+  %1033 = icmp eq i64 %1036, 4
+  br i1 %1033, label %1163, label %1034
 1034:
-  store i64 2, ptr %12, align 8
-  br label %1035
-1035:
-  %1036 = icmp eq i64 %1028, 258
-  br i1 %1036, label %906, label %1037
+  %1035 = phi i64 [ 0, %1001 ], [ %1036, %1032 ]
+  %1036 = add nuw nsw i64 %1035, 1
+  switch i64 %1035, label %1162 [
+    i64 0, label %1037
+    i64 3, label %1048
+    i64 1, label %1046
+    i64 2, label %1047
+  ]
 1037:
-  %1038 = load i64, ptr %12, align 8
-  %1039 = icmp eq i64 %1038, 0
-  br i1 %1039, label %1040, label %927
-1040:
-  %1041 = add i64 %7, 80
-  %1042 = inttoptr i64 %1041 to ptr
-  %1043 = load i64, ptr %1042, align 8
-  %1044 = icmp eq i64 %1043, 0
-  br i1 %1044, label %927, label %1045
-1045:
-  %1046 = load i64, ptr %408, align 8
-  %1047 = add i64 %1046, 168
-  %1048 = inttoptr i64 %1047 to ptr
-  %1049 = load i64, ptr %1048, align 8
-  %1050 = load i64, ptr %867, align 8
-  %1051 = add nsw i64 %1050, -1
-  %1052 = inttoptr i64 %1043 to ptr
-  %1053 = tail call i64 %1052(i64 %1049, i64 %1051, i64 34)
-  br label %906
-1054:
-  %1055 = add i64 %0, 88
-  %1056 = inttoptr i64 %1055 to ptr
-  %1057 = load i64, ptr %1056, align 8
+  %1038 = phi i64 [ %1026, %1048 ], [ %1005, %1046 ], [ %1030, %1047 ], [ %1022, %1034 ]
+  %1039 = shl nuw nsw i64 %1035, 3
+  %1040 = add i64 %1039, %7
+  %1041 = inttoptr i64 %1040 to ptr
+  store i64 %1038, ptr %1041, align 8
+  %1042 = add i64 %1031, %1039
+  %1043 = inttoptr i64 %1042 to ptr
+  %1044 = load i64, ptr %1043, align 8
+  %1045 = icmp eq i64 %1044, 0
+  br i1 %1045, label %1032, label %1049
+1046:
+  br label %1037
+1047:
+  br label %1037
+1048:
+  br label %1037
+1049:
+  %1050 = shl i64 %1038, 1
+  %1051 = and i64 %1050, 4294967294
+  %1052 = or disjoint i64 %1051, 1
+  %1053 = load i64, ptr %3, align 8
+  %1054 = icmp slt i64 %1038, 1073741824
+  %1055 = select i1 %1054, i64 %1052, i64 0
+  %1056 = shl i64 %1044, 3
+  %1057 = add i64 %1053, %1056
   %1058 = inttoptr i64 %1057 to ptr
-  %1059 = tail call i64 %1058(i64 %0, i64 %945)
-  %1060 = and i64 %1059, -257
-  %1061 = icmp eq i64 %1060, 2
-  br i1 %1061, label %1066, label %1062
-1062:
-  %1063 = load i64, ptr %12, align 8
-  %1064 = icmp eq i64 %1063, 8
-  br i1 %1064, label %1066, label %1065
-1065:
-  store i64 2, ptr %12, align 8
-  br label %1066
+  store i64 %1055, ptr %1058, align 8
+  br label %1032
+1059:
+  %1060 = icmp eq i64 %568, 0
+  br i1 %1060, label %1061, label %1092
+1061:
+  %1062 = add i64 %565, 280
+  %1063 = inttoptr i64 %1062 to ptr
+  %1064 = load i64, ptr %1063, align 8
+  %1065 = icmp eq i64 %1064, 0
+  br i1 %1065, label %1240, label %1066
 1066:
-  %1067 = icmp eq i64 %1059, 258
-  br i1 %1067, label %1087, label %1068
-1068:
-  %1069 = load i64, ptr %12, align 8
-  %1070 = icmp eq i64 %1069, 0
-  br i1 %1070, label %1071, label %947
-1071:
-  %1072 = add i64 %7, 80
-  %1073 = inttoptr i64 %1072 to ptr
-  %1074 = load i64, ptr %1073, align 8
-  %1075 = icmp eq i64 %1074, 0
-  br i1 %1075, label %947, label %1076
-1076:
-  %1077 = load i64, ptr %408, align 8
-  %1078 = add i64 %1077, 168
-  %1079 = inttoptr i64 %1078 to ptr
-  %1080 = load i64, ptr %1079, align 8
-  %1081 = add i64 %0, 232
+  %1067 = add i64 %0, 88
+  %1068 = inttoptr i64 %1067 to ptr
+  %1069 = load i64, ptr %1068, align 8
+  %1070 = inttoptr i64 %1069 to ptr
+  %1071 = tail call i64 %1070(i64 %0, i64 %1064)
+  %1072 = and i64 %1071, -257
+  %1073 = icmp eq i64 %1072, 2
+  br i1 %1073, label %1078, label %1074
+1074:
+  %1075 = load i64, ptr %12, align 8
+  %1076 = icmp eq i64 %1075, 8
+  br i1 %1076, label %1078, label %1077
+1077:
+  store i64 2, ptr %12, align 8
+  br label %1078
+1078:
+  %1079 = icmp eq i64 %1071, 258
+  br i1 %1079, label %1240, label %1080
+1080:
+  %1081 = add i64 %7, 144
   %1082 = inttoptr i64 %1081 to ptr
-  %1083 = load i64, ptr %1082, align 8
-  %1084 = add nsw i64 %1083, -1
-  %1085 = inttoptr i64 %1074 to ptr
-  %1086 = tail call i64 %1085(i64 %1080, i64 %1084, i64 36)
-  br label %1087
+  br i1 %572, label %1083, label %1084
+1083:
+  store i64 5, ptr %1082, align 8
+  store i64 4, ptr %12, align 8
+  br label %1240
+1084:
+  store i64 6, ptr %1082, align 8
+  store i64 4, ptr %12, align 8
+  br label %1240
+1085:
+  %1086 = icmp eq i64 %568, 0
+  br i1 %1086, label %1240, label %1087
 1087:
+  %1088 = add i64 %0, 56
+  %1089 = inttoptr i64 %1088 to ptr
+  %1090 = add i64 %0, 64
+  %1091 = inttoptr i64 %1090 to ptr
+  br label %1092
+1092:
+  %1093 = phi ptr [ %1091, %1087 ], [ %1170, %1059 ]
+  %1094 = phi ptr [ %1089, %1087 ], [ %1168, %1059 ]
+  store i64 %568, ptr %1094, align 8
+  store i64 %571, ptr %1093, align 8
+  %1095 = load i64, ptr %564, align 8
+  %1096 = add i64 %1095, 288
+  %1097 = inttoptr i64 %1096 to ptr
+  %1098 = load i64, ptr %1097, align 8
+  %1099 = icmp eq i64 %1098, 0
+  br i1 %1099, label %1240, label %1207
+1100:
+  %1101 = add i64 %7, 144
+  %1102 = inttoptr i64 %1101 to ptr
+  store i64 6, ptr %1102, align 8
+  store i64 4, ptr %12, align 8
+  br label %1240
+1103:
+  %1104 = phi i64 [ %575, %980 ], [ -1, %782 ], [ %814, %909 ]
+  %1105 = add i64 %7, 136
+  %1106 = inttoptr i64 %1105 to ptr
+  %1107 = load i64, ptr %1106, align 8
+  %1108 = icmp eq i64 %1107, 0
+  br i1 %1108, label %993, label %1109
+1109:
+  %1110 = add i64 %7, 128
+  %1111 = inttoptr i64 %1110 to ptr
+  %1112 = load i64, ptr %1111, align 8
+  %1113 = add i64 %580, 8
+  %1114 = mul i64 %1107, %1113
+  %1115 = add nsw i64 %1112, %1114
+  %1116 = load i64, ptr %561, align 8
+  %1117 = add i64 %1116, 168
+  %1118 = inttoptr i64 %1117 to ptr
+  %1119 = load i64, ptr %1118, align 8
+  %1120 = trunc i64 %1119 to i32
+  %1121 = inttoptr i64 %1115 to ptr
+  store i32 %1120, ptr %1121, align 4
+  %1122 = trunc i64 %1104 to i32
+  %1123 = add i64 %1115, 4
+  %1124 = inttoptr i64 %1123 to ptr
+  store i32 %1122, ptr %1124, align 4
+  %1125 = add nsw i64 %1115, 8
+  %1126 = add nsw i64 %1107, -1
+  %1127 = icmp sgt i64 %1107, 4
+  br i1 %1127, label %1128, label %1139
+1128:
+  %1129 = phi i64 [ %1137, %1128 ], [ 4, %1109 ]
+  %1130 = phi i64 [ %1129, %1128 ], [ 0, %1109 ]
+  %1131 = shl nsw i64 %1130, 3
+  %1132 = add nsw i64 %1131, %571
+  %1133 = add nsw i64 %1131, %1125
+  %1134 = inttoptr i64 %1132 to ptr
+  %1135 = load <4 x i64>, ptr %1134, align 8
+  %1136 = inttoptr i64 %1133 to ptr
+  store <4 x i64> %1135, ptr %1136, align 8
+  %1137 = add nuw nsw i64 %1129, 4
+  %1138 = icmp slt i64 %1137, %1107
+  br i1 %1138, label %1128, label %1139
+1139:
+  %1140 = phi i64 [ 0, %1109 ], [ %1129, %1128 ]
+  %1141 = and i64 %1126, 2
+  %1142 = icmp eq i64 %1141, 0
+  br i1 %1142, label %1151, label %1143
+1143:
+  %1144 = shl nsw i64 %1140, 3
+  %1145 = add nsw i64 %1144, %571
+  %1146 = add nsw i64 %1144, %1125
+  %1147 = inttoptr i64 %1145 to ptr
+  %1148 = load <2 x i64>, ptr %1147, align 8
+  %1149 = inttoptr i64 %1146 to ptr
+  store <2 x i64> %1148, ptr %1149, align 8
+  %1150 = or disjoint i64 %1140, 2
+  br label %1151
+1151:
+  %1152 = phi i64 [ %1150, %1143 ], [ %1140, %1139 ]
+  %1153 = and i64 %1126, 1
+  %1154 = icmp eq i64 %1153, 0
+  br i1 %1154, label %993, label %1155
+1155:
+  %1156 = shl i64 %1152, 3
+  %1157 = add i64 %1156, %571
+  %1158 = inttoptr i64 %1157 to ptr
+  %1159 = load i64, ptr %1158, align 8
+  %1160 = add i64 %1156, %1125
+  %1161 = inttoptr i64 %1160 to ptr
+  store i64 %1159, ptr %1161, align 8
+  br label %993
+1162:
+  unreachable
+1163:
+  %1164 = add i64 %0, 184
+  %1165 = inttoptr i64 %1164 to ptr
+  %1166 = load i64, ptr %1165, align 8
+  %1167 = add i64 %0, 56
+  %1168 = inttoptr i64 %1167 to ptr
+  store i64 %571, ptr %1168, align 8
+  %1169 = add i64 %0, 64
+  %1170 = inttoptr i64 %1169 to ptr
+  store i64 %1166, ptr %1170, align 8
+  %1171 = load i64, ptr %564, align 8
+  %1172 = add i64 %1171, 272
+  %1173 = inttoptr i64 %1172 to ptr
+  %1174 = load i64, ptr %1173, align 8
+  %1175 = icmp eq i64 %1174, 0
+  br i1 %1175, label %1059, label %1176
+1176:
+  %1177 = add i64 %0, 88
+  %1178 = inttoptr i64 %1177 to ptr
+  %1179 = load i64, ptr %1178, align 8
+  %1180 = inttoptr i64 %1179 to ptr
+  %1181 = tail call i64 %1180(i64 %0, i64 %1174)
+  %1182 = and i64 %1181, -257
+  %1183 = icmp eq i64 %1182, 2
+  br i1 %1183, label %1188, label %1184
+1184:
+  %1185 = load i64, ptr %12, align 8
+  %1186 = icmp eq i64 %1185, 8
+  br i1 %1186, label %1188, label %1187
+1187:
+  store i64 2, ptr %12, align 8
+  br label %1188
+1188:
+  %1189 = icmp eq i64 %1181, 258
+  br i1 %1189, label %1059, label %1190
+1190:
+  %1191 = load i64, ptr %12, align 8
+  %1192 = icmp eq i64 %1191, 0
+  br i1 %1192, label %1193, label %1080
+1193:
+  %1194 = add i64 %7, 80
+  %1195 = inttoptr i64 %1194 to ptr
+  %1196 = load i64, ptr %1195, align 8
+  %1197 = icmp eq i64 %1196, 0
+  br i1 %1197, label %1080, label %1198
+1198:
+  %1199 = load i64, ptr %561, align 8
+  %1200 = add i64 %1199, 168
+  %1201 = inttoptr i64 %1200 to ptr
+  %1202 = load i64, ptr %1201, align 8
+  %1203 = load i64, ptr %1020, align 8
+  %1204 = add nsw i64 %1203, -1
+  %1205 = inttoptr i64 %1196 to ptr
+  %1206 = tail call i64 %1205(i64 %1202, i64 %1204, i64 34)
+  br label %1059
+1207:
+  %1208 = add i64 %0, 88
+  %1209 = inttoptr i64 %1208 to ptr
+  %1210 = load i64, ptr %1209, align 8
+  %1211 = inttoptr i64 %1210 to ptr
+  %1212 = tail call i64 %1211(i64 %0, i64 %1098)
+  %1213 = and i64 %1212, -257
+  %1214 = icmp eq i64 %1213, 2
+  br i1 %1214, label %1219, label %1215
+1215:
+  %1216 = load i64, ptr %12, align 8
+  %1217 = icmp eq i64 %1216, 8
+  br i1 %1217, label %1219, label %1218
+1218:
+  store i64 2, ptr %12, align 8
+  br label %1219
+1219:
+  %1220 = icmp eq i64 %1212, 258
+  br i1 %1220, label %1240, label %1221
+1221:
+  %1222 = load i64, ptr %12, align 8
+  %1223 = icmp eq i64 %1222, 0
+  br i1 %1223, label %1224, label %1100
+1224:
+  %1225 = add i64 %7, 80
+  %1226 = inttoptr i64 %1225 to ptr
+  %1227 = load i64, ptr %1226, align 8
+  %1228 = icmp eq i64 %1227, 0
+  br i1 %1228, label %1100, label %1229
+1229:
+  %1230 = load i64, ptr %561, align 8
+  %1231 = add i64 %1230, 168
+  %1232 = inttoptr i64 %1231 to ptr
+  %1233 = load i64, ptr %1232, align 8
+  %1234 = add i64 %0, 232
+  %1235 = inttoptr i64 %1234 to ptr
+  %1236 = load i64, ptr %1235, align 8
+  %1237 = add nsw i64 %1236, -1
+  %1238 = inttoptr i64 %1227 to ptr
+  %1239 = tail call i64 %1238(i64 %1233, i64 %1237, i64 36)
+  br label %1240
+1240:
   ret i64 0
 }
 declare ptr @llvm.frameaddress.p0(i32 immarg)
@@ -1622,7 +1796,7 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = getelementptr i8, ptr %0, i64 368
   %6 = load i64, ptr %5, align 8
   %7 = icmp sgt i64 %6, 0
-  br i1 %7, label %8, label %829
+  br i1 %7, label %8, label %895
 8:
   %9 = add i64 %3, 144
   %10 = inttoptr i64 %9 to ptr
@@ -1721,14 +1895,14 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
 102:
   %103 = phi i64 [ %101, %8 ], [ %387, %386 ]
   %104 = icmp eq i64 %103, 0
-  br i1 %104, label %105, label %829
+  br i1 %104, label %105, label %895
 105:
   %106 = load i64, ptr %11, align 8
   %107 = load i64, ptr %12, align 8
   %108 = add nsw i64 %107, %106
   %109 = load i64, ptr %13, align 8
   %110 = icmp sgt i64 %108, %109
-  br i1 %110, label %829, label %111
+  br i1 %110, label %895, label %111
 111:
   store i64 %106, ptr %15, align 8
   store i64 0, ptr %17, align 8
@@ -1799,12 +1973,12 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %159 = inttoptr i64 %158 to ptr
   %160 = load i64, ptr %159, align 8
   %161 = icmp eq i64 %160, 0
-  br i1 %161, label %162, label %829
+  br i1 %161, label %162, label %895
 162:
   %163 = load i64, ptr %66, align 8
   %164 = load i64, ptr %12, align 8
   %165 = icmp sgt i64 %163, %164
-  br i1 %165, label %829, label %166
+  br i1 %165, label %895, label %166
 166:
   %167 = load i64, ptr %17, align 8
   %168 = load i64, ptr %74, align 8
@@ -1833,7 +2007,7 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
 189:
   %190 = phi i64 [ 0, %166 ], [ %191, %187 ]
   %191 = add nuw nsw i64 %190, 1
-  switch i64 %190, label %824 [
+  switch i64 %190, label %890 [
     i64 0, label %192
     i64 3, label %203
     i64 1, label %201
@@ -1975,7 +2149,7 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
 298:
   %299 = phi i64 [ %314, %301 ], [ %297, %293 ]
   %300 = icmp eq i64 %299, 0
-  br i1 %300, label %825, label %386
+  br i1 %300, label %891, label %386
 301:
   %302 = load i64, ptr %83, align 8
   store i64 %302, ptr %23, align 8
@@ -2024,11 +2198,11 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %339 = load i64, ptr %98, align 8
   br i1 %338, label %340, label %378
 340:
-  store i64 %826, ptr %99, align 8
+  store i64 %892, ptr %99, align 8
   br label %374
 341:
   %342 = load i64, ptr %15, align 8
-  %343 = icmp sgt i64 %826, %342
+  %343 = icmp sgt i64 %892, %342
   br i1 %343, label %356, label %344
 344:
   %345 = add nsw i64 %331, -1
@@ -2044,7 +2218,7 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %355 = load i64, ptr %98, align 8
   br i1 %354, label %378, label %359
 356:
-  %357 = add nsw i64 %826, -1
+  %357 = add nsw i64 %892, -1
   %358 = load i64, ptr %98, align 8
   br label %374
 359:
@@ -2083,11 +2257,11 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   store i64 %385, ptr %25, align 8
   br label %386
 386:
-  %387 = phi i64 [ 1, %825 ], [ 0, %383 ], [ 3, %378 ], [ %299, %298 ], [ %314, %290 ]
+  %387 = phi i64 [ 1, %891 ], [ 0, %383 ], [ 3, %378 ], [ %299, %298 ], [ %314, %290 ]
   store i64 %387, ptr %10, align 8
   %388 = load i64, ptr %5, align 8
   %389 = icmp sgt i64 %388, 0
-  br i1 %389, label %102, label %829
+  br i1 %389, label %102, label %895
 390:
   unreachable
 391:
@@ -2129,7 +2303,7 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %419 = urem i64 %416, 61
   %420 = icmp eq i64 %419, 0
   %421 = or i1 %418, %420
-  br i1 %421, label %422, label %785
+  br i1 %421, label %422, label %851
 422:
   %423 = load i64, ptr %32, align 8
   %424 = add i64 %423, 328
@@ -2174,7 +2348,7 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %457 = phi i64 [ %455, %448 ], [ %445, %444 ]
   %458 = and i64 %426, 1
   %459 = icmp eq i64 %458, 0
-  br i1 %459, label %785, label %460
+  br i1 %459, label %851, label %460
 460:
   %461 = shl i64 %457, 3
   %462 = add i64 %461, %415
@@ -2183,10 +2357,10 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %465 = add i64 %461, %431
   %466 = inttoptr i64 %465 to ptr
   store i64 %464, ptr %466, align 8
-  br label %785
+  br label %851
 467:
-  %468 = phi ptr [ %78, %785 ], [ %38, %408 ]
-  %469 = phi i64 [ %791, %785 ], [ %404, %408 ]
+  %468 = phi ptr [ %78, %851 ], [ %38, %408 ]
+  %469 = phi i64 [ %857, %851 ], [ %404, %408 ]
   store i64 %469, ptr %468, align 8
   store i64 0, ptr %46, align 8
   %470 = load i64, ptr %48, align 8
@@ -2252,334 +2426,83 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   store i64 0, ptr %68, align 8
   store i64 0, ptr %70, align 8
   store i64 0, ptr %72, align 8
-  %513 = add i64 %478, 400
-  %514 = inttoptr i64 %513 to ptr
-  %515 = load i64, ptr %514, align 8
-  %516 = icmp slt i64 %515, 1
-  br i1 %516, label %792, label %517
-517:
-  %518 = phi i64 [ %519, %517 ], [ 0, %512 ]
-  %519 = add nuw nsw i64 %518, 1
-  %520 = shl i64 %518, 3
-  %521 = load i64, ptr %74, align 8
-  %522 = add i64 %521, %520
-  %523 = inttoptr i64 %522 to ptr
-  store i64 0, ptr %523, align 8
-  %524 = icmp eq i64 %519, %515
-  br i1 %524, label %792, label %517
-525:
-  store i64 0, ptr %46, align 8
-  %526 = load i64, ptr %48, align 8
-  store i64 %526, ptr %50, align 8
-  %527 = load i64, ptr %32, align 8
-  %528 = add i64 %527, 168
+  %513 = load i64, ptr %74, align 8
+  %514 = add i64 %478, 400
+  %515 = inttoptr i64 %514 to ptr
+  %516 = load i64, ptr %515, align 8
+  %517 = add nuw i64 %516, 3
+  %518 = lshr i64 %517, 2
+  %519 = icmp slt i64 %516, 1
+  %520 = icmp eq i64 %518, 0
+  %521 = select i1 %519, i1 true, i1 %520
+  br i1 %521, label %858, label %522
+522:
+  %523 = phi i64 [ %525, %522 ], [ %518, %512 ]
+  %524 = phi i64 [ %526, %522 ], [ 0, %512 ]
+  %525 = add nsw i64 %523, -1
+  %526 = add nuw i64 %524, 4
+  %527 = shl nsw i64 %524, 3
+  %528 = add nsw i64 %527, %513
   %529 = inttoptr i64 %528 to ptr
-  %530 = load i64, ptr %529, align 8
-  %531 = sub nsw i64 %472, %530
-  store i64 %531, ptr %52, align 8
-  %532 = load i64, ptr %32, align 8
-  %533 = load i64, ptr %34, align 8
-  %534 = load i64, ptr %54, align 8
-  %535 = icmp eq i64 %533, 0
-  br i1 %535, label %536, label %542
-536:
-  %537 = load i64, ptr %60, align 8
-  store i64 %534, ptr %56, align 8
-  store i64 %537, ptr %58, align 8
-  %538 = add i64 %532, 344
-  %539 = inttoptr i64 %538 to ptr
-  %540 = load i64, ptr %539, align 8
-  %541 = icmp eq i64 %540, 0
-  br i1 %541, label %566, label %547
-542:
-  store i64 %533, ptr %56, align 8
-  store i64 %534, ptr %58, align 8
-  %543 = add i64 %532, 344
-  %544 = inttoptr i64 %543 to ptr
-  %545 = load i64, ptr %544, align 8
-  %546 = icmp eq i64 %545, 0
-  br i1 %546, label %566, label %552
-547:
-  %548 = add i64 %532, 320
-  %549 = inttoptr i64 %548 to ptr
-  %550 = load i64, ptr %549, align 8
-  %551 = shl i64 %550, 2
-  br label %561
-552:
-  %553 = add i64 %532, 320
-  %554 = inttoptr i64 %553 to ptr
-  %555 = load i64, ptr %554, align 8
-  %556 = shl i64 %555, 2
-  %557 = add i64 %556, %533
-  %558 = inttoptr i64 %557 to ptr
-  %559 = load i32, ptr %558, align 4
-  %560 = add i32 %559, 2
-  br label %561
-561:
-  %562 = phi i64 [ %551, %547 ], [ %556, %552 ]
-  %563 = phi i32 [ 3, %547 ], [ %560, %552 ]
-  %564 = add i64 %562, %534
-  %565 = inttoptr i64 %564 to ptr
-  store i32 %563, ptr %565, align 4
-  br label %566
-566:
-  store i64 1, ptr %62, align 8
-  store i64 0, ptr %64, align 8
-  store i64 0, ptr %66, align 8
-  store i64 0, ptr %17, align 8
-  store i64 0, ptr %68, align 8
-  store i64 0, ptr %70, align 8
-  store i64 0, ptr %72, align 8
-  %567 = add i64 %532, 400
-  %568 = inttoptr i64 %567 to ptr
-  %569 = load i64, ptr %568, align 8
-  %570 = icmp slt i64 %569, 1
-  br i1 %570, label %803, label %571
-571:
-  %572 = phi i64 [ %573, %571 ], [ 0, %566 ]
-  %573 = add nuw nsw i64 %572, 1
-  %574 = shl i64 %572, 3
-  %575 = load i64, ptr %74, align 8
-  %576 = add i64 %575, %574
-  %577 = inttoptr i64 %576 to ptr
-  store i64 0, ptr %577, align 8
-  %578 = icmp eq i64 %573, %569
-  br i1 %578, label %803, label %571
-579:
-  %580 = load i64, ptr %44, align 8
-  %581 = icmp eq i64 %580, 0
-  br i1 %581, label %720, label %582
-582:
-  store i64 0, ptr %44, align 8
-  %583 = add i64 %405, 336
-  %584 = inttoptr i64 %583 to ptr
-  %585 = load i64, ptr %584, align 8
-  %586 = icmp eq i64 %585, 0
-  br i1 %586, label %720, label %587
-587:
-  %588 = load i64, ptr %46, align 8
-  %589 = icmp eq i64 %588, 0
-  br i1 %589, label %590, label %720
-590:
-  %591 = load i64, ptr %66, align 8
-  %592 = tail call i64 @llvm.smin.i64(i64 %404, i64 %591)
-  %593 = load i64, ptr %32, align 8
-  %594 = add i64 %593, 336
-  %595 = inttoptr i64 %594 to ptr
-  %596 = load i64, ptr %595, align 8
-  %597 = add i64 %593, 328
-  %598 = inttoptr i64 %597 to ptr
-  %599 = load i64, ptr %598, align 8
-  %600 = add i64 %599, %596
-  %601 = shl i64 %600, 3
-  %602 = load i64, ptr %50, align 8
-  %603 = add nuw i64 %592, 31
-  %604 = lshr i64 %603, 5
-  %605 = icmp slt i64 %592, 1
-  %606 = icmp eq i64 %604, 0
-  %607 = select i1 %605, i1 true, i1 %606
-  br i1 %607, label %720, label %608
-608:
-  %609 = shl nsw i64 %596, 3
-  %610 = add i64 %609, %403
-  %611 = add i64 %593, 368
-  %612 = inttoptr i64 %611 to ptr
-  %613 = add i64 %593, 312
-  %614 = inttoptr i64 %613 to ptr
-  %615 = add i64 %593, 360
-  %616 = inttoptr i64 %615 to ptr
-  %617 = add i64 %593, 352
-  %618 = inttoptr i64 %617 to ptr
-  %619 = add i64 %593, 320
-  %620 = inttoptr i64 %619 to ptr
-  br label %685
-621:
-  %622 = load i64, ptr %614, align 8
-  %623 = load i64, ptr %616, align 8
-  %624 = or i64 %623, %622
-  %625 = load i64, ptr %618, align 8
-  %626 = inttoptr i64 %625 to ptr
-  %627 = tail call i64 %626(i64 %2, i64 %693, i64 %601, i64 %691, i64 %624)
-  %628 = load i64, ptr %620, align 8
-  %629 = shl i64 %628, 2
-  %630 = add i64 %629, 8
-  br label %631
-631:
-  %632 = phi i64 [ %630, %621 ], [ %601, %685 ]
-  %633 = phi i64 [ %627, %621 ], [ %693, %685 ]
-  %634 = icmp slt i64 %690, 1
-  br i1 %634, label %683, label %696
-635:
-  %636 = add i64 %706, 432
-  %637 = inttoptr i64 %636 to ptr
-  %638 = load i64, ptr %637, align 8
-  %639 = icmp slt i64 %638, 1
-  br i1 %639, label %718, label %658
-640:
-  %641 = load i64, ptr %60, align 8
-  store i64 %702, ptr %56, align 8
-  store i64 %641, ptr %58, align 8
-  %642 = load i64, ptr %50, align 8
-  %643 = add i64 %706, 312
-  %644 = inttoptr i64 %643 to ptr
-  %645 = load i64, ptr %644, align 8
-  %646 = load i64, ptr %76, align 8
-  %647 = inttoptr i64 %646 to ptr
-  %648 = tail call i64 %647(i64 %2, i64 %645)
-  %649 = load i64, ptr %46, align 8
-  %650 = icmp eq i64 %649, 0
-  br i1 %650, label %651, label %657
-651:
-  %652 = load i64, ptr %50, align 8
-  %653 = sub nsw i64 %652, %642
-  %654 = freeze i64 %653
-  %655 = ashr i64 %654, 2
-  %656 = icmp slt i64 %655, 1
-  br i1 %656, label %657, label %673
-657:
-  store i64 %642, ptr %50, align 8
-  br label %718
-658:
-  %659 = phi i64 [ %660, %658 ], [ 0, %635 ]
-  %660 = add nuw nsw i64 %659, 1
-  %661 = shl i64 %659, 3
-  %662 = add i64 %661, %716
-  %663 = inttoptr i64 %662 to ptr
-  %664 = load i64, ptr %663, align 8
-  %665 = shl i64 %664, 2
-  %666 = add i64 %665, %702
-  %667 = inttoptr i64 %666 to ptr
-  %668 = load i32, ptr %667, align 4
-  %669 = shl i64 %659, 2
-  %670 = add i64 %669, %705
-  %671 = inttoptr i64 %670 to ptr
-  store i32 %668, ptr %671, align 4
-  %672 = icmp eq i64 %638, %660
-  br i1 %672, label %718, label %658
-673:
-  %674 = phi i64 [ %675, %673 ], [ 0, %651 ]
-  %675 = add nuw nsw i64 %674, 1
-  %676 = shl i64 %674, 2
-  %677 = add i64 %676, %642
-  %678 = inttoptr i64 %677 to ptr
-  %679 = load i32, ptr %678, align 4
-  %680 = add i64 %676, %705
-  %681 = inttoptr i64 %680 to ptr
-  store i32 %679, ptr %681, align 4
-  %682 = icmp eq i64 %675, %655
-  br i1 %682, label %657, label %673
-683:
-  store i64 %602, ptr %50, align 8
-  %684 = icmp sgt i64 %686, 1
-  br i1 %684, label %685, label %720
-685:
-  %686 = phi i64 [ %604, %608 ], [ %688, %683 ]
-  %687 = phi i64 [ 0, %608 ], [ %689, %683 ]
-  %688 = add nsw i64 %686, -1
-  %689 = add nuw i64 %687, 32
-  %690 = sub nsw i64 %592, %687
-  %691 = tail call i64 @llvm.smin.i64(i64 %690, i64 32)
-  %692 = mul nsw i64 %687, %601
-  %693 = add i64 %610, %692
-  %694 = load i64, ptr %612, align 8
-  %695 = icmp eq i64 %694, 0
-  br i1 %695, label %631, label %621
-696:
-  %697 = phi i64 [ %699, %718 ], [ %691, %631 ]
-  %698 = phi i64 [ %700, %718 ], [ 0, %631 ]
-  %699 = add nsw i64 %697, -1
-  %700 = add nuw nsw i64 %698, 1
-  %701 = mul nsw i64 %698, %632
-  %702 = add nsw i64 %701, %633
-  %703 = add nuw nsw i64 %698, %687
-  %704 = mul nsw i64 %703, %601
-  %705 = add nsw i64 %704, %403
-  %706 = load i64, ptr %32, align 8
-  %707 = add i64 %706, 336
-  %708 = inttoptr i64 %707 to ptr
-  %709 = load i64, ptr %708, align 8
-  %710 = shl i64 %709, 3
-  %711 = add i64 %705, -8
-  %712 = add i64 %711, %710
-  %713 = inttoptr i64 %712 to ptr
-  store i64 0, ptr %713, align 8
-  %714 = add i64 %706, 424
-  %715 = inttoptr i64 %714 to ptr
-  %716 = load i64, ptr %715, align 8
-  %717 = icmp eq i64 %716, 0
-  br i1 %717, label %640, label %635
-718:
-  %719 = icmp samesign ugt i64 %697, 1
-  br i1 %719, label %696, label %683
-720:
-  %721 = load i64, ptr %46, align 8
-  %722 = icmp ne i64 %721, 0
-  %723 = and i64 %721, 4
-  %724 = icmp eq i64 %723, 0
-  %725 = and i1 %722, %724
-  br i1 %725, label %726, label %157
-726:
-  %727 = add i64 %405, 64
-  %728 = inttoptr i64 %727 to ptr
-  %729 = load i64, ptr %728, align 8
-  %730 = icmp eq i64 %729, 0
-  br i1 %730, label %731, label %156
-731:
+  store <4 x i64> zeroinitializer, ptr %529, align 8
+  %530 = icmp samesign ugt i64 %523, 1
+  br i1 %530, label %522, label %858
+531:
   store i64 0, ptr %46, align 8
-  %732 = load i64, ptr %48, align 8
-  store i64 %732, ptr %50, align 8
-  %733 = load i64, ptr %32, align 8
-  %734 = add i64 %733, 168
-  %735 = inttoptr i64 %734 to ptr
-  %736 = load i64, ptr %735, align 8
-  %737 = sub nsw i64 %472, %736
-  store i64 %737, ptr %52, align 8
-  %738 = load i64, ptr %32, align 8
-  %739 = load i64, ptr %34, align 8
-  %740 = load i64, ptr %54, align 8
-  %741 = icmp eq i64 %739, 0
-  br i1 %741, label %742, label %748
-742:
-  %743 = load i64, ptr %60, align 8
-  store i64 %740, ptr %56, align 8
-  store i64 %743, ptr %58, align 8
-  %744 = add i64 %738, 344
-  %745 = inttoptr i64 %744 to ptr
-  %746 = load i64, ptr %745, align 8
-  %747 = icmp eq i64 %746, 0
-  br i1 %747, label %772, label %753
-748:
-  store i64 %739, ptr %56, align 8
-  store i64 %740, ptr %58, align 8
-  %749 = add i64 %738, 344
-  %750 = inttoptr i64 %749 to ptr
-  %751 = load i64, ptr %750, align 8
-  %752 = icmp eq i64 %751, 0
-  br i1 %752, label %772, label %758
-753:
-  %754 = add i64 %738, 320
-  %755 = inttoptr i64 %754 to ptr
-  %756 = load i64, ptr %755, align 8
-  %757 = shl i64 %756, 2
-  br label %767
-758:
-  %759 = add i64 %738, 320
-  %760 = inttoptr i64 %759 to ptr
-  %761 = load i64, ptr %760, align 8
-  %762 = shl i64 %761, 2
-  %763 = add i64 %762, %739
-  %764 = inttoptr i64 %763 to ptr
-  %765 = load i32, ptr %764, align 4
-  %766 = add i32 %765, 2
-  br label %767
-767:
-  %768 = phi i64 [ %757, %753 ], [ %762, %758 ]
-  %769 = phi i32 [ 3, %753 ], [ %766, %758 ]
-  %770 = add i64 %768, %740
-  %771 = inttoptr i64 %770 to ptr
-  store i32 %769, ptr %771, align 4
-  br label %772
-772:
+  %532 = load i64, ptr %48, align 8
+  store i64 %532, ptr %50, align 8
+  %533 = load i64, ptr %32, align 8
+  %534 = add i64 %533, 168
+  %535 = inttoptr i64 %534 to ptr
+  %536 = load i64, ptr %535, align 8
+  %537 = sub nsw i64 %472, %536
+  store i64 %537, ptr %52, align 8
+  %538 = load i64, ptr %32, align 8
+  %539 = load i64, ptr %34, align 8
+  %540 = load i64, ptr %54, align 8
+  %541 = icmp eq i64 %539, 0
+  br i1 %541, label %542, label %548
+542:
+  %543 = load i64, ptr %60, align 8
+  store i64 %540, ptr %56, align 8
+  store i64 %543, ptr %58, align 8
+  %544 = add i64 %538, 344
+  %545 = inttoptr i64 %544 to ptr
+  %546 = load i64, ptr %545, align 8
+  %547 = icmp eq i64 %546, 0
+  br i1 %547, label %572, label %553
+548:
+  store i64 %539, ptr %56, align 8
+  store i64 %540, ptr %58, align 8
+  %549 = add i64 %538, 344
+  %550 = inttoptr i64 %549 to ptr
+  %551 = load i64, ptr %550, align 8
+  %552 = icmp eq i64 %551, 0
+  br i1 %552, label %572, label %558
+553:
+  %554 = add i64 %538, 320
+  %555 = inttoptr i64 %554 to ptr
+  %556 = load i64, ptr %555, align 8
+  %557 = shl i64 %556, 2
+  br label %567
+558:
+  %559 = add i64 %538, 320
+  %560 = inttoptr i64 %559 to ptr
+  %561 = load i64, ptr %560, align 8
+  %562 = shl i64 %561, 2
+  %563 = add i64 %562, %539
+  %564 = inttoptr i64 %563 to ptr
+  %565 = load i32, ptr %564, align 4
+  %566 = add i32 %565, 2
+  br label %567
+567:
+  %568 = phi i64 [ %557, %553 ], [ %562, %558 ]
+  %569 = phi i32 [ 3, %553 ], [ %566, %558 ]
+  %570 = add i64 %568, %540
+  %571 = inttoptr i64 %570 to ptr
+  store i32 %569, ptr %571, align 4
+  br label %572
+572:
   store i64 1, ptr %62, align 8
   store i64 0, ptr %64, align 8
   store i64 0, ptr %66, align 8
@@ -2587,79 +2510,406 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   store i64 0, ptr %68, align 8
   store i64 0, ptr %70, align 8
   store i64 0, ptr %72, align 8
-  %773 = add i64 %738, 400
-  %774 = inttoptr i64 %773 to ptr
-  %775 = load i64, ptr %774, align 8
-  %776 = icmp slt i64 %775, 1
-  br i1 %776, label %815, label %777
-777:
-  %778 = phi i64 [ %779, %777 ], [ 0, %772 ]
-  %779 = add nuw nsw i64 %778, 1
-  %780 = shl i64 %778, 3
-  %781 = load i64, ptr %74, align 8
-  %782 = add i64 %781, %780
-  %783 = inttoptr i64 %782 to ptr
-  store i64 0, ptr %783, align 8
-  %784 = icmp eq i64 %779, %775
-  br i1 %784, label %815, label %777
-785:
-  %786 = add i64 %405, 448
-  %787 = inttoptr i64 %786 to ptr
-  %788 = load i64, ptr %787, align 8
-  store i64 %788, ptr %44, align 8
-  %789 = add i64 %405, 440
-  %790 = inttoptr i64 %789 to ptr
-  %791 = load i64, ptr %790, align 8
-  br label %467
-792:
-  %793 = select i1 %407, i64 256, i64 264
-  %794 = add i64 %793, %405
+  %573 = load i64, ptr %74, align 8
+  %574 = add i64 %538, 400
+  %575 = inttoptr i64 %574 to ptr
+  %576 = load i64, ptr %575, align 8
+  %577 = add nuw i64 %576, 3
+  %578 = lshr i64 %577, 2
+  %579 = icmp slt i64 %576, 1
+  %580 = icmp eq i64 %578, 0
+  %581 = select i1 %579, i1 true, i1 %580
+  br i1 %581, label %869, label %582
+582:
+  %583 = phi i64 [ %585, %582 ], [ %578, %572 ]
+  %584 = phi i64 [ %586, %582 ], [ 0, %572 ]
+  %585 = add nsw i64 %583, -1
+  %586 = add nuw i64 %584, 4
+  %587 = shl nsw i64 %584, 3
+  %588 = add nsw i64 %587, %573
+  %589 = inttoptr i64 %588 to ptr
+  store <4 x i64> zeroinitializer, ptr %589, align 8
+  %590 = icmp samesign ugt i64 %583, 1
+  br i1 %590, label %582, label %869
+591:
+  %592 = load i64, ptr %44, align 8
+  %593 = icmp eq i64 %592, 0
+  br i1 %593, label %780, label %594
+594:
+  store i64 0, ptr %44, align 8
+  %595 = add i64 %405, 336
+  %596 = inttoptr i64 %595 to ptr
+  %597 = load i64, ptr %596, align 8
+  %598 = icmp eq i64 %597, 0
+  br i1 %598, label %780, label %599
+599:
+  %600 = load i64, ptr %46, align 8
+  %601 = icmp eq i64 %600, 0
+  br i1 %601, label %602, label %780
+602:
+  %603 = load i64, ptr %66, align 8
+  %604 = tail call i64 @llvm.smin.i64(i64 %404, i64 %603)
+  %605 = load i64, ptr %32, align 8
+  %606 = add i64 %605, 336
+  %607 = inttoptr i64 %606 to ptr
+  %608 = load i64, ptr %607, align 8
+  %609 = add i64 %605, 328
+  %610 = inttoptr i64 %609 to ptr
+  %611 = load i64, ptr %610, align 8
+  %612 = add i64 %611, %608
+  %613 = shl i64 %612, 3
+  %614 = load i64, ptr %50, align 8
+  %615 = add nuw i64 %604, 31
+  %616 = lshr i64 %615, 5
+  %617 = icmp slt i64 %604, 1
+  %618 = icmp eq i64 %616, 0
+  %619 = select i1 %617, i1 true, i1 %618
+  br i1 %619, label %780, label %620
+620:
+  %621 = shl nsw i64 %608, 3
+  %622 = add i64 %621, %403
+  %623 = add i64 %605, 368
+  %624 = inttoptr i64 %623 to ptr
+  %625 = add i64 %605, 312
+  %626 = inttoptr i64 %625 to ptr
+  %627 = add i64 %605, 360
+  %628 = inttoptr i64 %627 to ptr
+  %629 = add i64 %605, 352
+  %630 = inttoptr i64 %629 to ptr
+  %631 = add i64 %605, 320
+  %632 = inttoptr i64 %631 to ptr
+  br label %745
+633:
+  %634 = load i64, ptr %626, align 8
+  %635 = load i64, ptr %628, align 8
+  %636 = or i64 %635, %634
+  %637 = load i64, ptr %630, align 8
+  %638 = inttoptr i64 %637 to ptr
+  %639 = tail call i64 %638(i64 %2, i64 %753, i64 %613, i64 %751, i64 %636)
+  %640 = load i64, ptr %632, align 8
+  %641 = shl i64 %640, 2
+  %642 = add i64 %641, 8
+  br label %643
+643:
+  %644 = phi i64 [ %642, %633 ], [ %613, %745 ]
+  %645 = phi i64 [ %639, %633 ], [ %753, %745 ]
+  %646 = icmp slt i64 %750, 1
+  br i1 %646, label %743, label %756
+647:
+  %648 = add i64 %766, 312
+  %649 = inttoptr i64 %648 to ptr
+  %650 = load i64, ptr %649, align 8
+  %651 = icmp eq i64 %650, 0
+  %652 = add i64 %766, 432
+  %653 = inttoptr i64 %652 to ptr
+  br i1 %651, label %654, label %692
+654:
+  %655 = load i64, ptr %653, align 8
+  %656 = ashr i64 %655, 1
+  %657 = icmp slt i64 %656, 4
+  br i1 %657, label %669, label %658
+658:
+  %659 = phi i64 [ %667, %658 ], [ 4, %654 ]
+  %660 = phi i64 [ %659, %658 ], [ 0, %654 ]
+  %661 = shl nsw i64 %660, 3
+  %662 = add nsw i64 %661, %762
+  %663 = add nsw i64 %661, %765
+  %664 = inttoptr i64 %662 to ptr
+  %665 = load <4 x i64>, ptr %664, align 8
+  %666 = inttoptr i64 %663 to ptr
+  store <4 x i64> %665, ptr %666, align 8
+  %667 = add nuw nsw i64 %659, 4
+  %668 = icmp sgt i64 %667, %656
+  br i1 %668, label %669, label %658
+669:
+  %670 = phi i64 [ 0, %654 ], [ %659, %658 ]
+  %671 = and i64 %655, 4
+  %672 = icmp eq i64 %671, 0
+  br i1 %672, label %681, label %673
+673:
+  %674 = shl nsw i64 %670, 3
+  %675 = add nsw i64 %674, %762
+  %676 = add nsw i64 %674, %765
+  %677 = inttoptr i64 %675 to ptr
+  %678 = load <2 x i64>, ptr %677, align 8
+  %679 = inttoptr i64 %676 to ptr
+  store <2 x i64> %678, ptr %679, align 8
+  %680 = or disjoint i64 %670, 2
+  br label %681
+681:
+  %682 = phi i64 [ %680, %673 ], [ %670, %669 ]
+  %683 = and i64 %655, 2
+  %684 = icmp eq i64 %683, 0
+  br i1 %684, label %692, label %685
+685:
+  %686 = shl i64 %682, 3
+  %687 = add i64 %686, %762
+  %688 = inttoptr i64 %687 to ptr
+  %689 = load i64, ptr %688, align 8
+  %690 = add i64 %686, %765
+  %691 = inttoptr i64 %690 to ptr
+  store i64 %689, ptr %691, align 8
+  br label %692
+692:
+  %693 = phi i64 [ %656, %681 ], [ %656, %685 ], [ 0, %647 ]
+  %694 = shl nsw i64 %693, 1
+  %695 = load i64, ptr %653, align 8
+  %696 = sub i64 %695, %694
+  %697 = icmp slt i64 %696, 1
+  br i1 %697, label %778, label %716
+698:
+  %699 = load i64, ptr %60, align 8
+  store i64 %762, ptr %56, align 8
+  store i64 %699, ptr %58, align 8
+  %700 = load i64, ptr %50, align 8
+  %701 = add i64 %766, 312
+  %702 = inttoptr i64 %701 to ptr
+  %703 = load i64, ptr %702, align 8
+  %704 = load i64, ptr %76, align 8
+  %705 = inttoptr i64 %704 to ptr
+  %706 = tail call i64 %705(i64 %2, i64 %703)
+  %707 = load i64, ptr %46, align 8
+  %708 = icmp eq i64 %707, 0
+  br i1 %708, label %709, label %715
+709:
+  %710 = load i64, ptr %50, align 8
+  %711 = sub nsw i64 %710, %700
+  %712 = freeze i64 %711
+  %713 = ashr i64 %712, 2
+  %714 = icmp slt i64 %713, 1
+  br i1 %714, label %715, label %733
+715:
+  store i64 %700, ptr %50, align 8
+  br label %778
+716:
+  %717 = phi i64 [ %720, %716 ], [ %694, %692 ]
+  %718 = phi i64 [ %719, %716 ], [ %696, %692 ]
+  %719 = add nsw i64 %718, -1
+  %720 = add i64 %717, 1
+  %721 = shl i64 %717, 3
+  %722 = add i64 %721, %776
+  %723 = inttoptr i64 %722 to ptr
+  %724 = load i64, ptr %723, align 8
+  %725 = shl i64 %724, 2
+  %726 = add i64 %725, %762
+  %727 = inttoptr i64 %726 to ptr
+  %728 = load i32, ptr %727, align 4
+  %729 = shl i64 %717, 2
+  %730 = add i64 %729, %765
+  %731 = inttoptr i64 %730 to ptr
+  store i32 %728, ptr %731, align 4
+  %732 = icmp samesign ugt i64 %718, 1
+  br i1 %732, label %716, label %778
+733:
+  %734 = phi i64 [ %735, %733 ], [ 0, %709 ]
+  %735 = add nuw nsw i64 %734, 1
+  %736 = shl i64 %734, 2
+  %737 = add i64 %736, %700
+  %738 = inttoptr i64 %737 to ptr
+  %739 = load i32, ptr %738, align 4
+  %740 = add i64 %736, %765
+  %741 = inttoptr i64 %740 to ptr
+  store i32 %739, ptr %741, align 4
+  %742 = icmp eq i64 %735, %713
+  br i1 %742, label %715, label %733
+743:
+  store i64 %614, ptr %50, align 8
+  %744 = icmp sgt i64 %746, 1
+  br i1 %744, label %745, label %780
+745:
+  %746 = phi i64 [ %616, %620 ], [ %748, %743 ]
+  %747 = phi i64 [ 0, %620 ], [ %749, %743 ]
+  %748 = add nsw i64 %746, -1
+  %749 = add nuw i64 %747, 32
+  %750 = sub nsw i64 %604, %747
+  %751 = tail call i64 @llvm.smin.i64(i64 %750, i64 32)
+  %752 = mul nsw i64 %747, %613
+  %753 = add i64 %622, %752
+  %754 = load i64, ptr %624, align 8
+  %755 = icmp eq i64 %754, 0
+  br i1 %755, label %643, label %633
+756:
+  %757 = phi i64 [ %759, %778 ], [ %751, %643 ]
+  %758 = phi i64 [ %760, %778 ], [ 0, %643 ]
+  %759 = add nsw i64 %757, -1
+  %760 = add nuw nsw i64 %758, 1
+  %761 = mul nsw i64 %758, %644
+  %762 = add nsw i64 %761, %645
+  %763 = add nuw nsw i64 %758, %747
+  %764 = mul nsw i64 %763, %613
+  %765 = add nsw i64 %764, %403
+  %766 = load i64, ptr %32, align 8
+  %767 = add i64 %766, 336
+  %768 = inttoptr i64 %767 to ptr
+  %769 = load i64, ptr %768, align 8
+  %770 = shl i64 %769, 3
+  %771 = add i64 %765, -8
+  %772 = add i64 %771, %770
+  %773 = inttoptr i64 %772 to ptr
+  store i64 0, ptr %773, align 8
+  %774 = add i64 %766, 424
+  %775 = inttoptr i64 %774 to ptr
+  %776 = load i64, ptr %775, align 8
+  %777 = icmp eq i64 %776, 0
+  br i1 %777, label %698, label %647
+778:
+  %779 = icmp samesign ugt i64 %757, 1
+  br i1 %779, label %756, label %743
+780:
+  %781 = load i64, ptr %46, align 8
+  %782 = icmp ne i64 %781, 0
+  %783 = and i64 %781, 4
+  %784 = icmp eq i64 %783, 0
+  %785 = and i1 %782, %784
+  br i1 %785, label %786, label %157
+786:
+  %787 = add i64 %405, 64
+  %788 = inttoptr i64 %787 to ptr
+  %789 = load i64, ptr %788, align 8
+  %790 = icmp eq i64 %789, 0
+  br i1 %790, label %791, label %156
+791:
+  store i64 0, ptr %46, align 8
+  %792 = load i64, ptr %48, align 8
+  store i64 %792, ptr %50, align 8
+  %793 = load i64, ptr %32, align 8
+  %794 = add i64 %793, 168
   %795 = inttoptr i64 %794 to ptr
   %796 = load i64, ptr %795, align 8
-  %797 = load i64, ptr %76, align 8
-  %798 = inttoptr i64 %797 to ptr
-  %799 = tail call i64 %798(i64 %2, i64 %796)
-  store i64 0, ptr %78, align 8
-  %800 = load i64, ptr %46, align 8
-  %801 = and i64 %800, 8
-  %802 = icmp eq i64 %801, 0
-  br i1 %802, label %579, label %525
-803:
-  %804 = load i64, ptr %80, align 8
-  %805 = load i64, ptr %32, align 8
-  %806 = add i64 %805, 224
-  %807 = inttoptr i64 %806 to ptr
-  %808 = load i64, ptr %807, align 8
-  store i64 %808, ptr %80, align 8
-  %809 = add i64 %405, 264
+  %797 = sub nsw i64 %472, %796
+  store i64 %797, ptr %52, align 8
+  %798 = load i64, ptr %32, align 8
+  %799 = load i64, ptr %34, align 8
+  %800 = load i64, ptr %54, align 8
+  %801 = icmp eq i64 %799, 0
+  br i1 %801, label %802, label %808
+802:
+  %803 = load i64, ptr %60, align 8
+  store i64 %800, ptr %56, align 8
+  store i64 %803, ptr %58, align 8
+  %804 = add i64 %798, 344
+  %805 = inttoptr i64 %804 to ptr
+  %806 = load i64, ptr %805, align 8
+  %807 = icmp eq i64 %806, 0
+  br i1 %807, label %832, label %813
+808:
+  store i64 %799, ptr %56, align 8
+  store i64 %800, ptr %58, align 8
+  %809 = add i64 %798, 344
   %810 = inttoptr i64 %809 to ptr
   %811 = load i64, ptr %810, align 8
-  %812 = load i64, ptr %76, align 8
-  %813 = inttoptr i64 %812 to ptr
-  %814 = tail call i64 %813(i64 %2, i64 %811)
-  store i64 %804, ptr %80, align 8
-  br label %579
-815:
+  %812 = icmp eq i64 %811, 0
+  br i1 %812, label %832, label %818
+813:
+  %814 = add i64 %798, 320
+  %815 = inttoptr i64 %814 to ptr
+  %816 = load i64, ptr %815, align 8
+  %817 = shl i64 %816, 2
+  br label %827
+818:
+  %819 = add i64 %798, 320
+  %820 = inttoptr i64 %819 to ptr
+  %821 = load i64, ptr %820, align 8
+  %822 = shl i64 %821, 2
+  %823 = add i64 %822, %799
+  %824 = inttoptr i64 %823 to ptr
+  %825 = load i32, ptr %824, align 4
+  %826 = add i32 %825, 2
+  br label %827
+827:
+  %828 = phi i64 [ %817, %813 ], [ %822, %818 ]
+  %829 = phi i32 [ 3, %813 ], [ %826, %818 ]
+  %830 = add i64 %828, %800
+  %831 = inttoptr i64 %830 to ptr
+  store i32 %829, ptr %831, align 4
+  br label %832
+832:
+  store i64 1, ptr %62, align 8
+  store i64 0, ptr %64, align 8
+  store i64 0, ptr %66, align 8
+  store i64 0, ptr %17, align 8
+  store i64 0, ptr %68, align 8
+  store i64 0, ptr %70, align 8
+  store i64 0, ptr %72, align 8
+  %833 = load i64, ptr %74, align 8
+  %834 = add i64 %798, 400
+  %835 = inttoptr i64 %834 to ptr
+  %836 = load i64, ptr %835, align 8
+  %837 = add nuw i64 %836, 3
+  %838 = lshr i64 %837, 2
+  %839 = icmp slt i64 %836, 1
+  %840 = icmp eq i64 %838, 0
+  %841 = select i1 %839, i1 true, i1 %840
+  br i1 %841, label %881, label %842
+842:
+  %843 = phi i64 [ %846, %842 ], [ 0, %832 ]
+  %844 = phi i64 [ %845, %842 ], [ %838, %832 ]
+  %845 = add nsw i64 %844, -1
+  %846 = add nuw i64 %843, 4
+  %847 = shl nsw i64 %843, 3
+  %848 = add nsw i64 %847, %833
+  %849 = inttoptr i64 %848 to ptr
+  store <4 x i64> zeroinitializer, ptr %849, align 8
+  %850 = icmp samesign ugt i64 %844, 1
+  br i1 %850, label %842, label %881
+851:
+  %852 = add i64 %405, 448
+  %853 = inttoptr i64 %852 to ptr
+  %854 = load i64, ptr %853, align 8
+  store i64 %854, ptr %44, align 8
+  %855 = add i64 %405, 440
+  %856 = inttoptr i64 %855 to ptr
+  %857 = load i64, ptr %856, align 8
+  br label %467
+858:
+  %859 = select i1 %407, i64 256, i64 264
+  %860 = add i64 %859, %405
+  %861 = inttoptr i64 %860 to ptr
+  %862 = load i64, ptr %861, align 8
+  %863 = load i64, ptr %76, align 8
+  %864 = inttoptr i64 %863 to ptr
+  %865 = tail call i64 %864(i64 %2, i64 %862)
+  store i64 0, ptr %78, align 8
+  %866 = load i64, ptr %46, align 8
+  %867 = and i64 %866, 8
+  %868 = icmp eq i64 %867, 0
+  br i1 %868, label %591, label %531
+869:
+  %870 = load i64, ptr %80, align 8
+  %871 = load i64, ptr %32, align 8
+  %872 = add i64 %871, 224
+  %873 = inttoptr i64 %872 to ptr
+  %874 = load i64, ptr %873, align 8
+  store i64 %874, ptr %80, align 8
+  %875 = add i64 %405, 264
+  %876 = inttoptr i64 %875 to ptr
+  %877 = load i64, ptr %876, align 8
+  %878 = load i64, ptr %76, align 8
+  %879 = inttoptr i64 %878 to ptr
+  %880 = tail call i64 %879(i64 %2, i64 %877)
+  store i64 %870, ptr %80, align 8
+  br label %591
+881:
   store i64 2, ptr %46, align 8
-  %816 = add i64 %405, 248
-  %817 = inttoptr i64 %816 to ptr
-  %818 = load i64, ptr %817, align 8
-  %819 = inttoptr i64 %818 to ptr
-  %820 = tail call i64 %819(i64 %2)
-  %821 = load i64, ptr %46, align 8
-  %822 = and i64 %821, 3
-  %823 = icmp eq i64 %822, 0
-  br i1 %823, label %157, label %156
-824:
+  %882 = add i64 %405, 248
+  %883 = inttoptr i64 %882 to ptr
+  %884 = load i64, ptr %883, align 8
+  %885 = inttoptr i64 %884 to ptr
+  %886 = tail call i64 %885(i64 %2)
+  %887 = load i64, ptr %46, align 8
+  %888 = and i64 %887, 3
+  %889 = icmp eq i64 %888, 0
+  br i1 %889, label %157, label %156
+890:
   unreachable
-825:
-  %826 = load i64, ptr %11, align 8
-  %827 = load i64, ptr %25, align 8
-  %828 = icmp eq i64 %826, %827
-  br i1 %828, label %386, label %330
-829:
-  %830 = phi i64 [ 1, %4 ], [ 1, %102 ], [ 1, %386 ], [ 3, %105 ], [ 1, %157 ], [ 4, %162 ]
-  ret i64 %830
+891:
+  %892 = load i64, ptr %11, align 8
+  %893 = load i64, ptr %25, align 8
+  %894 = icmp eq i64 %892, %893
+  br i1 %894, label %386, label %330
+895:
+  %896 = phi i64 [ 1, %4 ], [ 1, %102 ], [ 1, %386 ], [ 3, %105 ], [ 1, %157 ], [ 4, %162 ]
+  ret i64 %896
 }
 define noundef i64 @measure_depths(ptr readonly %0, i64 %1, ptr %2, i64 %3) nounwind {
   %5 = icmp slt i64 %1, 1

@@ -1,4 +1,4 @@
-; made from 0df50022f9cbc63dd3049c541c03ff7a3267ec470af78ab38c5ff30253e5e8c5
+; made from 9aeda1a6778dd38487899dfab6c9adf734febe625930149ca3a24b580a2aaaf2
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 56
@@ -184,7 +184,7 @@ define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   ret i64 0
 }
 declare ptr @llvm.frameaddress.p0(i32 immarg)
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @write_values_0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = alloca i64, align 8
   store i64 0, ptr %8, align 8
   %9 = tail call ptr @llvm.frameaddress.p0(i32 0)
@@ -759,7 +759,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %510 = add i64 %509, %506
   %511 = add nuw nsw i64 %81, %77
   store i64 0, ptr %8, align 8
-  call fastcc void @0(ptr %8, i64 %1, i64 %2, i64 %510, i64 %511, i64 %505, i64 %6)
+  call fastcc void @write_values_0(ptr %8, i64 %1, i64 %2, i64 %510, i64 %511, i64 %505, i64 %6)
   %512 = load i64, ptr %8, align 8
   %513 = icmp slt i64 %512, %6
   br i1 %513, label %87, label %471
@@ -815,7 +815,7 @@ define i64 @write_rows(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, p
   %41 = load i64, ptr %40, align 8
   %42 = add nsw i64 %41, %5
   store i64 0, ptr %10, align 8
-  call fastcc void @0(ptr %10, i64 %0, i64 %1, i64 %39, i64 %3, i64 %42, i64 %34)
+  call fastcc void @write_values_0(ptr %10, i64 %0, i64 %1, i64 %39, i64 %3, i64 %42, i64 %34)
   %43 = load i64, ptr %10, align 8
   %44 = sub nsw i64 %43, %5
   %45 = getelementptr i8, ptr %40, i64 8
@@ -831,7 +831,7 @@ define i64 @write_rows(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, p
   %53 = zext i1 %52 to i64
   ret i64 %53
 }
-define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @push_values_1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
   %8 = alloca i64, align 8
@@ -905,7 +905,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %66 = ashr i64 %49, 4
   %67 = add nsw i64 %65, %66
   store i64 0, ptr %8, align 8
-  call fastcc void @1(ptr %8, i64 %1, i64 %2, i64 %50, i64 %67)
+  call fastcc void @push_values_1(ptr %8, i64 %1, i64 %2, i64 %50, i64 %67)
   %68 = load i64, ptr %8, align 8
   %69 = load i64, ptr %15, align 8
   %70 = icmp eq i64 %69, 0
@@ -946,7 +946,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %96 = add i64 %89, 1
   %97 = add i64 %96, %95
   store i64 0, ptr %9, align 8
-  call fastcc void @1(ptr %9, i64 %1, i64 %2, i64 %97, i64 1)
+  call fastcc void @push_values_1(ptr %9, i64 %1, i64 %2, i64 %97, i64 1)
   %98 = load i64, ptr %25, align 8
   %99 = inttoptr i64 %51 to ptr
   %100 = load i32, ptr %99, align 4
@@ -1172,7 +1172,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %288, label %291, label %289
 289:
   store i64 0, ptr %6, align 8
-  call fastcc void @2(ptr %6, i64 %138, i64 %287, i64 %119, i64 %127, i64 %123, i64 %439)
+  call fastcc void @write_object_2(ptr %6, i64 %138, i64 %287, i64 %119, i64 %127, i64 %123, i64 %439)
   %290 = load i64, ptr %6, align 8
   br label %291
 291:
@@ -1205,7 +1205,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %316, label %322, label %317
 317:
   store i64 0, ptr %7, align 8
-  call fastcc void @2(ptr %7, i64 %138, i64 %306, i64 %119, i64 %127, i64 %123, i64 %439)
+  call fastcc void @write_object_2(ptr %7, i64 %138, i64 %306, i64 %119, i64 %127, i64 %123, i64 %439)
   %318 = load i64, ptr %7, align 8
   store atomic i64 %307, ptr %300 release, align 8
   br label %319
@@ -1448,7 +1448,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %522 = trunc i64 %521 to i32
   br label %73
 }
-define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @write_object_2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
   %9 = icmp eq i64 %5, 0
   br i1 %9, label %10, label %108
@@ -1773,7 +1773,7 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
   %32 = shl nsw i64 %31, 1
   %33 = load i64, ptr %15, align 8
   %34 = icmp slt i64 %4, 1
-  br i1 %34, label %170, label %35
+  br i1 %34, label %218, label %35
 35:
   %36 = ptrtoint ptr %3 to i64
   %37 = shl nsw i64 %5, 3
@@ -1790,10 +1790,10 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
   %48 = inttoptr i64 %47 to ptr
   %49 = add i64 %0, 88
   %50 = inttoptr i64 %49 to ptr
-  br label %160
+  br label %208
 51:
-  %52 = add nsw i64 %165, %38
-  br i1 %39, label %169, label %53
+  %52 = add nsw i64 %213, %38
+  br i1 %39, label %217, label %53
 53:
   %54 = phi i64 [ %57, %53 ], [ 0, %51 ]
   %55 = phi i64 [ %56, %53 ], [ %31, %51 ]
@@ -1806,7 +1806,7 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
   %62 = inttoptr i64 %58 to ptr
   store i64 %61, ptr %62, align 1
   %63 = icmp samesign ugt i64 %55, 1
-  br i1 %63, label %53, label %169
+  br i1 %63, label %53, label %217
 64:
   %65 = load i64, ptr %19, align 8
   %66 = add i64 %65, 336
@@ -1814,12 +1814,12 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
   %68 = load i64, ptr %67, align 8
   %69 = shl i64 %68, 3
   %70 = load i64, ptr %15, align 8
-  %71 = add i64 %69, %165
+  %71 = add i64 %69, %213
   %72 = add i64 %65, 368
   %73 = inttoptr i64 %72 to ptr
   %74 = load i64, ptr %73, align 8
   %75 = icmp eq i64 %74, 0
-  br i1 %75, label %146, label %76
+  br i1 %75, label %194, label %76
 76:
   %77 = add i64 %65, 352
   %78 = inttoptr i64 %77 to ptr
@@ -1843,100 +1843,158 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
   %96 = inttoptr i64 %95 to ptr
   %97 = load i64, ptr %96, align 8
   %98 = shl i64 %97, 3
-  br label %146
+  br label %194
 99:
-  %100 = add i64 %148, 432
+  %100 = add i64 %196, 312
   %101 = inttoptr i64 %100 to ptr
   %102 = load i64, ptr %101, align 8
-  %103 = icmp slt i64 %102, 1
-  br i1 %103, label %157, label %121
-104:
-  %105 = load i64, ptr %44, align 8
-  store i64 %149, ptr %46, align 8
-  store i64 %105, ptr %48, align 8
-  %106 = load i64, ptr %15, align 8
-  %107 = add i64 %148, 312
-  %108 = inttoptr i64 %107 to ptr
-  %109 = load i64, ptr %108, align 8
-  %110 = load i64, ptr %50, align 8
-  %111 = inttoptr i64 %110 to ptr
-  %112 = tail call i64 %111(i64 %0, i64 %109)
-  %113 = load i64, ptr %10, align 8
-  %114 = icmp eq i64 %113, 0
-  br i1 %114, label %115, label %157
-115:
-  %116 = load i64, ptr %15, align 8
-  %117 = sub nsw i64 %116, %106
-  %118 = freeze i64 %117
-  %119 = ashr i64 %118, 2
-  %120 = icmp slt i64 %119, 1
-  br i1 %120, label %157, label %136
+  %103 = icmp eq i64 %102, 0
+  %104 = add i64 %196, 432
+  %105 = inttoptr i64 %104 to ptr
+  br i1 %103, label %106, label %144
+106:
+  %107 = load i64, ptr %105, align 8
+  %108 = ashr i64 %107, 1
+  %109 = icmp slt i64 %108, 4
+  br i1 %109, label %121, label %110
+110:
+  %111 = phi i64 [ %119, %110 ], [ 4, %106 ]
+  %112 = phi i64 [ %111, %110 ], [ 0, %106 ]
+  %113 = shl nsw i64 %112, 3
+  %114 = add nsw i64 %113, %197
+  %115 = add nsw i64 %113, %213
+  %116 = inttoptr i64 %114 to ptr
+  %117 = load <4 x i64>, ptr %116, align 8
+  %118 = inttoptr i64 %115 to ptr
+  store <4 x i64> %117, ptr %118, align 8
+  %119 = add nuw nsw i64 %111, 4
+  %120 = icmp sgt i64 %119, %108
+  br i1 %120, label %121, label %110
 121:
-  %122 = phi i64 [ %123, %121 ], [ 0, %99 ]
-  %123 = add nuw nsw i64 %122, 1
-  %124 = shl i64 %122, 3
-  %125 = add i64 %124, %155
-  %126 = inttoptr i64 %125 to ptr
-  %127 = load i64, ptr %126, align 8
-  %128 = shl i64 %127, 2
-  %129 = add i64 %128, %149
-  %130 = inttoptr i64 %129 to ptr
-  %131 = load i32, ptr %130, align 4
-  %132 = shl i64 %122, 2
-  %133 = add i64 %132, %165
-  %134 = inttoptr i64 %133 to ptr
-  store i32 %131, ptr %134, align 4
-  %135 = icmp eq i64 %102, %123
-  br i1 %135, label %157, label %121
-136:
-  %137 = phi i64 [ %138, %136 ], [ 0, %115 ]
-  %138 = add nuw nsw i64 %137, 1
-  %139 = shl i64 %137, 2
-  %140 = add i64 %139, %106
-  %141 = inttoptr i64 %140 to ptr
-  %142 = load i32, ptr %141, align 4
-  %143 = add i64 %139, %165
-  %144 = inttoptr i64 %143 to ptr
-  store i32 %142, ptr %144, align 4
-  %145 = icmp eq i64 %138, %119
-  br i1 %145, label %157, label %136
-146:
-  %147 = phi i64 [ %98, %76 ], [ %69, %64 ]
-  %148 = phi i64 [ %94, %76 ], [ %65, %64 ]
-  %149 = phi i64 [ %93, %76 ], [ %71, %64 ]
-  %150 = add i64 %165, -8
-  %151 = add i64 %150, %147
-  %152 = inttoptr i64 %151 to ptr
-  store i64 0, ptr %152, align 8
-  %153 = add i64 %148, 424
+  %122 = phi i64 [ 0, %106 ], [ %111, %110 ]
+  %123 = and i64 %107, 4
+  %124 = icmp eq i64 %123, 0
+  br i1 %124, label %133, label %125
+125:
+  %126 = shl nsw i64 %122, 3
+  %127 = add nsw i64 %126, %197
+  %128 = add nsw i64 %126, %213
+  %129 = inttoptr i64 %127 to ptr
+  %130 = load <2 x i64>, ptr %129, align 8
+  %131 = inttoptr i64 %128 to ptr
+  store <2 x i64> %130, ptr %131, align 8
+  %132 = or disjoint i64 %122, 2
+  br label %133
+133:
+  %134 = phi i64 [ %132, %125 ], [ %122, %121 ]
+  %135 = and i64 %107, 2
+  %136 = icmp eq i64 %135, 0
+  br i1 %136, label %144, label %137
+137:
+  %138 = shl i64 %134, 3
+  %139 = add i64 %138, %197
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load i64, ptr %140, align 8
+  %142 = add i64 %138, %213
+  %143 = inttoptr i64 %142 to ptr
+  store i64 %141, ptr %143, align 8
+  br label %144
+144:
+  %145 = phi i64 [ %108, %133 ], [ %108, %137 ], [ 0, %99 ]
+  %146 = shl nsw i64 %145, 1
+  %147 = load i64, ptr %105, align 8
+  %148 = sub i64 %147, %146
+  %149 = icmp slt i64 %148, 1
+  br i1 %149, label %205, label %167
+150:
+  %151 = load i64, ptr %44, align 8
+  store i64 %197, ptr %46, align 8
+  store i64 %151, ptr %48, align 8
+  %152 = load i64, ptr %15, align 8
+  %153 = add i64 %196, 312
   %154 = inttoptr i64 %153 to ptr
   %155 = load i64, ptr %154, align 8
-  %156 = icmp eq i64 %155, 0
-  br i1 %156, label %104, label %99
-157:
+  %156 = load i64, ptr %50, align 8
+  %157 = inttoptr i64 %156 to ptr
+  %158 = tail call i64 %157(i64 %0, i64 %155)
+  %159 = load i64, ptr %10, align 8
+  %160 = icmp eq i64 %159, 0
+  br i1 %160, label %161, label %205
+161:
+  %162 = load i64, ptr %15, align 8
+  %163 = sub nsw i64 %162, %152
+  %164 = freeze i64 %163
+  %165 = ashr i64 %164, 2
+  %166 = icmp slt i64 %165, 1
+  br i1 %166, label %205, label %184
+167:
+  %168 = phi i64 [ %171, %167 ], [ %146, %144 ]
+  %169 = phi i64 [ %170, %167 ], [ %148, %144 ]
+  %170 = add nsw i64 %169, -1
+  %171 = add i64 %168, 1
+  %172 = shl i64 %168, 3
+  %173 = add i64 %172, %203
+  %174 = inttoptr i64 %173 to ptr
+  %175 = load i64, ptr %174, align 8
+  %176 = shl i64 %175, 2
+  %177 = add i64 %176, %197
+  %178 = inttoptr i64 %177 to ptr
+  %179 = load i32, ptr %178, align 4
+  %180 = shl i64 %168, 2
+  %181 = add i64 %180, %213
+  %182 = inttoptr i64 %181 to ptr
+  store i32 %179, ptr %182, align 4
+  %183 = icmp samesign ugt i64 %169, 1
+  br i1 %183, label %167, label %205
+184:
+  %185 = phi i64 [ %186, %184 ], [ 0, %161 ]
+  %186 = add nuw nsw i64 %185, 1
+  %187 = shl i64 %185, 2
+  %188 = add i64 %187, %152
+  %189 = inttoptr i64 %188 to ptr
+  %190 = load i32, ptr %189, align 4
+  %191 = add i64 %187, %213
+  %192 = inttoptr i64 %191 to ptr
+  store i32 %190, ptr %192, align 4
+  %193 = icmp eq i64 %186, %165
+  br i1 %193, label %205, label %184
+194:
+  %195 = phi i64 [ %98, %76 ], [ %69, %64 ]
+  %196 = phi i64 [ %94, %76 ], [ %65, %64 ]
+  %197 = phi i64 [ %93, %76 ], [ %71, %64 ]
+  %198 = add i64 %213, -8
+  %199 = add i64 %198, %195
+  %200 = inttoptr i64 %199 to ptr
+  store i64 0, ptr %200, align 8
+  %201 = add i64 %196, 424
+  %202 = inttoptr i64 %201 to ptr
+  %203 = load i64, ptr %202, align 8
+  %204 = icmp eq i64 %203, 0
+  br i1 %204, label %150, label %99
+205:
   store i64 %70, ptr %15, align 8
-  br label %158
-158:
-  %159 = icmp eq i64 %163, %4
-  br i1 %159, label %170, label %160
-160:
-  %161 = phi i64 [ %2, %35 ], [ %166, %158 ]
-  %162 = phi i64 [ 0, %35 ], [ %163, %158 ]
-  %163 = add nuw nsw i64 %162, 1
-  %164 = mul nsw i64 %37, %162
-  %165 = add nsw i64 %164, %36
+  br label %206
+206:
+  %207 = icmp eq i64 %211, %4
+  br i1 %207, label %218, label %208
+208:
+  %209 = phi i64 [ %2, %35 ], [ %214, %206 ]
+  %210 = phi i64 [ 0, %35 ], [ %211, %206 ]
+  %211 = add nuw nsw i64 %210, 1
+  %212 = mul nsw i64 %37, %210
+  %213 = add nsw i64 %212, %36
   store i64 0, ptr %8, align 8
-  call fastcc void @1(ptr %8, i64 %0, i64 %1, i64 %161, i64 %32)
-  %166 = load i64, ptr %8, align 8
+  call fastcc void @push_values_1(ptr %8, i64 %0, i64 %1, i64 %209, i64 %32)
+  %214 = load i64, ptr %8, align 8
   store i64 %33, ptr %15, align 8
-  %167 = load i64, ptr %10, align 8
-  %168 = icmp eq i64 %167, 0
-  br i1 %168, label %51, label %170
-169:
-  br i1 %42, label %158, label %64
-170:
-  %171 = load i64, ptr %10, align 8
-  ret i64 %171
+  %215 = load i64, ptr %10, align 8
+  %216 = icmp eq i64 %215, 0
+  br i1 %216, label %51, label %218
+217:
+  br i1 %42, label %206, label %64
+218:
+  %219 = load i64, ptr %10, align 8
+  ret i64 %219
 }
 define i64 @find_violation(i64 %0, ptr %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %0, 40

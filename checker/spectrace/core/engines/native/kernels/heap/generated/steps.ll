@@ -1,4 +1,4 @@
-; made from 7998539f49800d79f77049f5e39d1dff439b1869225d6bb7b1fab106dfd5c225
+; made from f4bd587232c3eaebc6679e4f2561f08043f070980755bb9f0661523df0abd82d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -822,12 +822,169 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %576 = phi i64 [ %223, %566 ], [ %223, %464 ], [ 0, %218 ], [ 0, %170 ], [ 0, %155 ], [ %33, %32 ], [ 0, %21 ]
   ret i64 %576
 }
+define noundef i64 @keep_ids(i64 %0, i64 %1, i64 %2) nounwind {
+  %4 = add i64 %0, 56
+  %5 = inttoptr i64 %4 to ptr
+  %6 = load i64, ptr %5, align 8
+  %7 = add i64 %0, 64
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = add i64 %0, 32
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = add i64 %12, 320
+  %14 = inttoptr i64 %13 to ptr
+  %15 = load i64, ptr %14, align 8
+  %16 = add nsw i64 %15, -8
+  %17 = icmp eq i64 %2, 0
+  br i1 %17, label %40, label %18
+18:
+  %19 = phi i64 [ %37, %18 ], [ %2, %3 ]
+  %20 = phi i64 [ %38, %18 ], [ %1, %3 ]
+  %21 = tail call i64 @llvm.smin.i64(i64 %16, i64 %20)
+  %22 = shl nsw i64 %21, 2
+  %23 = add nsw i64 %22, %6
+  %24 = add nsw i64 %22, %9
+  %25 = sub nsw i64 %20, %21
+  %26 = shl i64 %19, %25
+  %27 = trunc i64 %26 to i32
+  %28 = insertelement <8 x i32> poison, i32 %27, i64 0
+  %29 = shufflevector <8 x i32> %28, <8 x i32> poison, <8 x i32> zeroinitializer
+  %30 = and <8 x i32> %29, <i32 1, i32 2, i32 4, i32 8, i32 16, i32 32, i32 64, i32 128>
+  %31 = icmp eq <8 x i32> %30, zeroinitializer
+  %32 = inttoptr i64 %23 to ptr
+  %33 = load <8 x i32>, ptr %32, align 4
+  %34 = inttoptr i64 %24 to ptr
+  %35 = load <8 x i32>, ptr %34, align 4
+  %36 = select <8 x i1> %31, <8 x i32> %35, <8 x i32> %33
+  store <8 x i32> %36, ptr %34, align 4
+  %37 = lshr i64 %19, 8
+  %38 = add nsw i64 %20, 8
+  %39 = icmp eq i64 %37, 0
+  br i1 %39, label %40, label %18
+40:
+  ret i64 0
+}
+define noundef i64 @save_next(i64 %0, i64 %1) nounwind {
+  %3 = add i64 %0, 32
+  %4 = inttoptr i64 %3 to ptr
+  %5 = load i64, ptr %4, align 8
+  %6 = add i64 %5, 328
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = add i64 %0, 64
+  %10 = inttoptr i64 %9 to ptr
+  %11 = load i64, ptr %10, align 8
+  %12 = icmp slt i64 %8, 4
+  br i1 %12, label %24, label %13
+13:
+  %14 = phi i64 [ %22, %13 ], [ 4, %2 ]
+  %15 = phi i64 [ %14, %13 ], [ 0, %2 ]
+  %16 = shl nsw i64 %15, 3
+  %17 = add nsw i64 %16, %11
+  %18 = add nsw i64 %16, %1
+  %19 = inttoptr i64 %17 to ptr
+  %20 = load <4 x i64>, ptr %19, align 8
+  %21 = inttoptr i64 %18 to ptr
+  store <4 x i64> %20, ptr %21, align 8
+  %22 = add nuw nsw i64 %14, 4
+  %23 = icmp sgt i64 %22, %8
+  br i1 %23, label %24, label %13
+24:
+  %25 = phi i64 [ 0, %2 ], [ %14, %13 ]
+  %26 = and i64 %8, 2
+  %27 = icmp eq i64 %26, 0
+  br i1 %27, label %36, label %28
+28:
+  %29 = shl nsw i64 %25, 3
+  %30 = add nsw i64 %29, %11
+  %31 = add nsw i64 %29, %1
+  %32 = inttoptr i64 %30 to ptr
+  %33 = load <2 x i64>, ptr %32, align 8
+  %34 = inttoptr i64 %31 to ptr
+  store <2 x i64> %33, ptr %34, align 8
+  %35 = or disjoint i64 %25, 2
+  br label %36
+36:
+  %37 = phi i64 [ %35, %28 ], [ %25, %24 ]
+  %38 = and i64 %8, 1
+  %39 = icmp eq i64 %38, 0
+  br i1 %39, label %47, label %40
+40:
+  %41 = shl i64 %37, 3
+  %42 = add i64 %41, %11
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = add i64 %41, %1
+  %46 = inttoptr i64 %45 to ptr
+  store i64 %44, ptr %46, align 8
+  br label %47
+47:
+  ret i64 0
+}
+define noundef i64 @restore_next(i64 %0, i64 %1) nounwind {
+  %3 = add i64 %0, 32
+  %4 = inttoptr i64 %3 to ptr
+  %5 = load i64, ptr %4, align 8
+  %6 = add i64 %5, 328
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = add i64 %0, 64
+  %10 = inttoptr i64 %9 to ptr
+  %11 = load i64, ptr %10, align 8
+  %12 = icmp slt i64 %8, 4
+  br i1 %12, label %24, label %13
+13:
+  %14 = phi i64 [ %22, %13 ], [ 4, %2 ]
+  %15 = phi i64 [ %14, %13 ], [ 0, %2 ]
+  %16 = shl nsw i64 %15, 3
+  %17 = add nsw i64 %16, %1
+  %18 = add nsw i64 %16, %11
+  %19 = inttoptr i64 %17 to ptr
+  %20 = load <4 x i64>, ptr %19, align 8
+  %21 = inttoptr i64 %18 to ptr
+  store <4 x i64> %20, ptr %21, align 8
+  %22 = add nuw nsw i64 %14, 4
+  %23 = icmp sgt i64 %22, %8
+  br i1 %23, label %24, label %13
+24:
+  %25 = phi i64 [ 0, %2 ], [ %14, %13 ]
+  %26 = and i64 %8, 2
+  %27 = icmp eq i64 %26, 0
+  br i1 %27, label %36, label %28
+28:
+  %29 = shl nsw i64 %25, 3
+  %30 = add nsw i64 %29, %1
+  %31 = add nsw i64 %29, %11
+  %32 = inttoptr i64 %30 to ptr
+  %33 = load <2 x i64>, ptr %32, align 8
+  %34 = inttoptr i64 %31 to ptr
+  store <2 x i64> %33, ptr %34, align 8
+  %35 = or disjoint i64 %25, 2
+  br label %36
+36:
+  %37 = phi i64 [ %35, %28 ], [ %25, %24 ]
+  %38 = and i64 %8, 1
+  %39 = icmp eq i64 %38, 0
+  br i1 %39, label %47, label %40
+40:
+  %41 = shl i64 %37, 3
+  %42 = add i64 %41, %1
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = add i64 %41, %11
+  %46 = inttoptr i64 %45 to ptr
+  store i64 %44, ptr %46, align 8
+  br label %47
+47:
+  ret i64 0
+}
 define noundef i64 @emit(i64 %0) nounwind {
   %2 = add i64 %0, 40
   %3 = inttoptr i64 %2 to ptr
   %4 = load i64, ptr %3, align 8
   %5 = icmp eq i64 %4, 0
-  br i1 %5, label %6, label %380
+  br i1 %5, label %6, label %533
 6:
   %7 = add i64 %0, 32
   %8 = inttoptr i64 %7 to ptr
@@ -886,416 +1043,590 @@ define noundef i64 @emit(i64 %0) nounwind {
   %59 = load i64, ptr %58, align 8
   %60 = icmp slt i64 %48, %59
   %61 = select i1 %60, i64 %56, i64 %15
-  %62 = tail call i64 @llvm.smax.i64(i64 %45, i64 0)
-  %63 = shl nuw i64 %62, 1
-  %64 = icmp sgt i64 %63, 0
-  br i1 %64, label %65, label %363
-65:
-  %66 = phi i64 [ %78, %65 ], [ 0, %6 ]
-  %67 = phi i64 [ %68, %65 ], [ 0, %6 ]
-  %68 = add nuw nsw i64 %67, 1
-  %69 = shl i64 %67, 2
-  %70 = add i64 %69, %15
-  %71 = inttoptr i64 %70 to ptr
-  %72 = load i32, ptr %71, align 4
-  %73 = add i64 %69, %38
-  %74 = inttoptr i64 %73 to ptr
-  %75 = load i32, ptr %74, align 4
-  %76 = xor i32 %75, %72
-  %77 = zext i32 %76 to i64
-  %78 = or i64 %66, %77
-  %79 = add i64 %69, %61
-  %80 = inttoptr i64 %79 to ptr
-  store i32 %72, ptr %80, align 4
-  %81 = icmp eq i64 %68, %63
-  br i1 %81, label %361, label %65
-82:
-  %83 = add i64 %9, 408
-  %84 = inttoptr i64 %83 to ptr
-  %85 = load i64, ptr %84, align 8
-  %86 = icmp eq i64 %85, 0
-  br i1 %86, label %117, label %87
-87:
-  %88 = add i64 %0, 256
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load i64, ptr %89, align 8
-  %91 = add i64 %0, 272
+  %62 = icmp sgt i64 %45, 6
+  br i1 %62, label %63, label %96
+63:
+  %64 = phi i64 [ %72, %63 ], [ 4, %6 ]
+  %65 = phi i64 [ %64, %63 ], [ 0, %6 ]
+  %66 = shl nsw i64 %65, 3
+  %67 = add nsw i64 %66, %15
+  %68 = add nsw i64 %66, %61
+  %69 = inttoptr i64 %67 to ptr
+  %70 = load <4 x i64>, ptr %69, align 8
+  %71 = inttoptr i64 %68 to ptr
+  store <4 x i64> %70, ptr %71, align 8
+  %72 = add nuw nsw i64 %64, 4
+  %73 = icmp sgt i64 %72, %45
+  br i1 %73, label %74, label %63
+74:
+  %75 = and i64 %45, 2
+  %76 = icmp eq i64 %75, 0
+  br i1 %76, label %85, label %77
+77:
+  %78 = shl nsw i64 %64, 3
+  %79 = add nsw i64 %78, %15
+  %80 = add nsw i64 %78, %61
+  %81 = inttoptr i64 %79 to ptr
+  %82 = load <2 x i64>, ptr %81, align 8
+  %83 = inttoptr i64 %80 to ptr
+  store <2 x i64> %82, ptr %83, align 8
+  %84 = or disjoint i64 %64, 2
+  br label %85
+85:
+  %86 = phi i64 [ %84, %77 ], [ %64, %74 ]
+  %87 = and i64 %45, 1
+  %88 = icmp eq i64 %87, 0
+  br i1 %88, label %100, label %89
+89:
+  %90 = shl i64 %86, 3
+  %91 = add i64 %90, %15
   %92 = inttoptr i64 %91 to ptr
   %93 = load i64, ptr %92, align 8
-  %94 = or i64 %93, %90
-  %95 = add i64 %0, 248
-  %96 = inttoptr i64 %95 to ptr
-  %97 = load i64, ptr %96, align 8
-  %98 = or i64 %94, %97
-  %99 = icmp eq i64 %98, 0
-  br i1 %99, label %100, label %380
+  %94 = add i64 %90, %61
+  %95 = inttoptr i64 %94 to ptr
+  store i64 %93, ptr %95, align 8
+  br label %100
+96:
+  %97 = tail call i64 @llvm.smax.i64(i64 %45, i64 0)
+  %98 = shl nuw nsw i64 %97, 1
+  %99 = icmp slt i64 %45, 1
+  br i1 %99, label %515, label %171
 100:
-  store i64 1, ptr %89, align 8
-  %101 = add i64 %9, 288
-  %102 = inttoptr i64 %101 to ptr
-  %103 = load i64, ptr %102, align 8
-  %104 = icmp eq i64 %103, 0
-  br i1 %104, label %380, label %105
-105:
-  %106 = add i64 %0, 88
-  %107 = inttoptr i64 %106 to ptr
-  %108 = load i64, ptr %107, align 8
-  %109 = inttoptr i64 %108 to ptr
-  %110 = tail call i64 %109(i64 %0, i64 %103)
-  %111 = and i64 %110, -257
-  %112 = icmp eq i64 %111, 2
-  br i1 %112, label %380, label %113
-113:
-  %114 = load i64, ptr %3, align 8
-  %115 = icmp eq i64 %114, 8
-  br i1 %115, label %380, label %116
-116:
-  store i64 2, ptr %3, align 8
-  br label %380
-117:
-  %118 = add i64 %0, 56
-  %119 = inttoptr i64 %118 to ptr
-  store i64 %15, ptr %119, align 8
-  %120 = add i64 %0, 64
-  %121 = inttoptr i64 %120 to ptr
-  store i64 %18, ptr %121, align 8
-  %122 = add i64 %9, 296
+  %101 = tail call i64 @llvm.usub.sat.i64(i64 %45, i64 12)
+  %102 = icmp samesign ugt i64 %45, 12
+  br i1 %102, label %103, label %136
+103:
+  %104 = phi i64 [ %134, %103 ], [ 0, %100 ]
+  %105 = phi i64 [ %133, %103 ], [ 0, %100 ]
+  %106 = shl nsw i64 %104, 3
+  %107 = add nsw i64 %106, %15
+  %108 = add nsw i64 %106, %38
+  %109 = inttoptr i64 %107 to ptr
+  %110 = load <4 x i64>, ptr %109, align 8
+  %111 = add i64 %107, 32
+  %112 = inttoptr i64 %111 to ptr
+  %113 = load <4 x i64>, ptr %112, align 8
+  %114 = add i64 %107, 64
+  %115 = inttoptr i64 %114 to ptr
+  %116 = load <4 x i64>, ptr %115, align 8
+  %117 = inttoptr i64 %108 to ptr
+  %118 = load <4 x i64>, ptr %117, align 8
+  %119 = add i64 %108, 32
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load <4 x i64>, ptr %120, align 8
+  %122 = add i64 %108, 64
   %123 = inttoptr i64 %122 to ptr
-  %124 = load i64, ptr %123, align 8
-  %125 = icmp eq i64 %124, 0
-  br i1 %125, label %140, label %126
-126:
-  %127 = add i64 %0, 88
-  %128 = inttoptr i64 %127 to ptr
-  %129 = load i64, ptr %128, align 8
-  %130 = inttoptr i64 %129 to ptr
-  %131 = tail call i64 %130(i64 %0, i64 %124)
-  %132 = and i64 %131, -257
-  %133 = icmp eq i64 %132, 2
-  br i1 %133, label %138, label %134
-134:
-  %135 = load i64, ptr %3, align 8
-  %136 = icmp eq i64 %135, 8
-  br i1 %136, label %138, label %137
-137:
-  store i64 2, ptr %3, align 8
-  br label %138
-138:
-  %139 = icmp ne i64 %131, 258
-  br label %140
-140:
-  %141 = phi i1 [ %139, %138 ], [ false, %117 ]
-  %142 = xor i1 %37, true
-  %143 = or i1 %141, %142
-  br i1 %143, label %149, label %144
-144:
-  store i64 %12, ptr %119, align 8
-  store i64 %15, ptr %121, align 8
-  %145 = add i64 %9, 304
-  %146 = inttoptr i64 %145 to ptr
-  %147 = load i64, ptr %146, align 8
-  %148 = icmp eq i64 %147, 0
-  br i1 %148, label %151, label %366
-149:
-  %150 = or i1 %37, %141
-  br i1 %150, label %282, label %151
-151:
-  %152 = load i64, ptr %8, align 8
-  %153 = load i64, ptr %47, align 8
-  %154 = add nsw i64 %153, 1
-  store i64 %154, ptr %47, align 8
-  %155 = load i64, ptr %58, align 8
-  %156 = icmp slt i64 %153, %155
-  br i1 %156, label %157, label %287
-157:
-  %158 = add i64 %152, 336
-  %159 = inttoptr i64 %158 to ptr
-  %160 = load i64, ptr %159, align 8
-  %161 = add i64 %152, 328
-  %162 = inttoptr i64 %161 to ptr
-  %163 = load i64, ptr %162, align 8
-  %164 = load i64, ptr %50, align 8
-  %165 = shl i64 %153, 3
-  %166 = add nsw i64 %163, %160
-  %167 = mul nsw i64 %166, %165
-  %168 = add nsw i64 %167, %164
-  %169 = add i64 %0, 216
-  %170 = inttoptr i64 %169 to ptr
-  %171 = load i64, ptr %170, align 8
-  %172 = icmp eq i64 %171, 0
-  br i1 %172, label %177, label %173
-173:
-  %174 = load i64, ptr %30, align 8
-  %175 = add i64 %171, %165
-  %176 = inttoptr i64 %175 to ptr
-  store i64 %174, ptr %176, align 8
-  br label %177
-177:
-  %178 = icmp eq i64 %160, 0
-  br i1 %178, label %287, label %179
-179:
-  %180 = add i64 %0, 280
-  %181 = inttoptr i64 %180 to ptr
-  %182 = load i64, ptr %181, align 8
-  %183 = icmp eq i64 %182, 0
-  br i1 %183, label %184, label %287
-184:
-  %185 = load i64, ptr %8, align 8
-  %186 = add i64 %185, 336
-  %187 = inttoptr i64 %186 to ptr
-  %188 = load i64, ptr %187, align 8
-  %189 = shl nsw i64 %188, 3
-  %190 = add i64 %0, 48
-  %191 = inttoptr i64 %190 to ptr
-  %192 = load i64, ptr %191, align 8
-  %193 = add i64 %189, %168
-  %194 = add i64 %185, 368
+  %124 = load <4 x i64>, ptr %123, align 8
+  %125 = icmp ne <4 x i64> %110, %118
+  %126 = icmp ne <4 x i64> %113, %121
+  %127 = or <4 x i1> %125, %126
+  %128 = icmp ne <4 x i64> %116, %124
+  %129 = or <4 x i1> %127, %128
+  %130 = bitcast <4 x i1> %129 to i4
+  %131 = icmp ne i4 %130, 0
+  %132 = zext i1 %131 to i64
+  %133 = or i64 %105, %132
+  %134 = add nuw nsw i64 %104, 12
+  %135 = icmp samesign ult i64 %134, %101
+  br i1 %135, label %103, label %136
+136:
+  %137 = phi i64 [ 0, %100 ], [ %133, %103 ]
+  %138 = shl nsw i64 %101, 3
+  %139 = add nsw i64 %138, %15
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load <4 x i64>, ptr %140, align 8
+  %142 = add nsw i64 %138, %38
+  %143 = inttoptr i64 %142 to ptr
+  %144 = load <4 x i64>, ptr %143, align 8
+  %145 = icmp ne <4 x i64> %141, %144
+  %146 = sub nsw i64 %45, %101
+  %147 = add nsw i64 %146, -4
+  %148 = shl i64 %147, 2
+  %149 = and i64 %148, -8
+  %150 = add i64 %149, %139
+  %151 = inttoptr i64 %150 to ptr
+  %152 = load <4 x i64>, ptr %151, align 8
+  %153 = add i64 %149, %142
+  %154 = inttoptr i64 %153 to ptr
+  %155 = load <4 x i64>, ptr %154, align 8
+  %156 = icmp ne <4 x i64> %152, %155
+  %157 = or <4 x i1> %145, %156
+  %158 = shl i64 %147, 3
+  %159 = add i64 %158, %139
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load <4 x i64>, ptr %160, align 8
+  %162 = add i64 %158, %142
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load <4 x i64>, ptr %163, align 8
+  %165 = icmp ne <4 x i64> %161, %164
+  %166 = or <4 x i1> %157, %165
+  %167 = bitcast <4 x i1> %166 to i4
+  %168 = icmp ne i4 %167, 0
+  %169 = zext i1 %168 to i64
+  %170 = or i64 %137, %169
+  br label %515
+171:
+  %172 = phi i64 [ %184, %171 ], [ 0, %96 ]
+  %173 = phi i64 [ %174, %171 ], [ 0, %96 ]
+  %174 = add nuw nsw i64 %173, 1
+  %175 = shl i64 %173, 2
+  %176 = add i64 %175, %15
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load i32, ptr %177, align 4
+  %179 = add i64 %175, %38
+  %180 = inttoptr i64 %179 to ptr
+  %181 = load i32, ptr %180, align 4
+  %182 = xor i32 %181, %178
+  %183 = zext i32 %182 to i64
+  %184 = or i64 %172, %183
+  %185 = add i64 %175, %61
+  %186 = inttoptr i64 %185 to ptr
+  store i32 %178, ptr %186, align 4
+  %187 = icmp eq i64 %174, %98
+  br i1 %187, label %515, label %171
+188:
+  %189 = add i64 %9, 408
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = icmp eq i64 %191, 0
+  br i1 %192, label %223, label %193
+193:
+  %194 = add i64 %0, 256
   %195 = inttoptr i64 %194 to ptr
-  %196 = add i64 %0, 88
-  %197 = inttoptr i64 %196 to ptr
-  %198 = load i64, ptr %195, align 8
-  %199 = icmp eq i64 %198, 0
-  br i1 %199, label %269, label %200
-200:
-  %201 = add i64 %185, 352
+  %196 = load i64, ptr %195, align 8
+  %197 = add i64 %0, 272
+  %198 = inttoptr i64 %197 to ptr
+  %199 = load i64, ptr %198, align 8
+  %200 = or i64 %199, %196
+  %201 = add i64 %0, 248
   %202 = inttoptr i64 %201 to ptr
-  %203 = add i64 %185, 360
-  %204 = inttoptr i64 %203 to ptr
-  %205 = add i64 %185, 312
-  %206 = inttoptr i64 %205 to ptr
-  %207 = add i64 %185, 328
+  %203 = load i64, ptr %202, align 8
+  %204 = or i64 %200, %203
+  %205 = icmp eq i64 %204, 0
+  br i1 %205, label %206, label %533
+206:
+  store i64 1, ptr %195, align 8
+  %207 = add i64 %9, 288
   %208 = inttoptr i64 %207 to ptr
   %209 = load i64, ptr %208, align 8
-  %210 = add i64 %209, %188
-  %211 = shl i64 %210, 3
-  %212 = load i64, ptr %206, align 8
-  %213 = load i64, ptr %204, align 8
-  %214 = or i64 %213, %212
-  %215 = load i64, ptr %202, align 8
-  %216 = inttoptr i64 %215 to ptr
-  %217 = tail call i64 %216(i64 %0, i64 %193, i64 %211, i64 1, i64 %214)
-  %218 = load i64, ptr %8, align 8
-  %219 = add i64 %218, 336
-  %220 = inttoptr i64 %219 to ptr
-  br label %269
-221:
-  %222 = add i64 %271, 432
-  %223 = inttoptr i64 %222 to ptr
-  %224 = load i64, ptr %223, align 8
-  %225 = icmp slt i64 %224, 1
-  br i1 %225, label %268, label %243
-226:
-  %227 = load i64, ptr %17, align 8
-  store i64 %272, ptr %119, align 8
-  store i64 %227, ptr %121, align 8
-  %228 = load i64, ptr %191, align 8
-  %229 = add i64 %271, 312
-  %230 = inttoptr i64 %229 to ptr
-  %231 = load i64, ptr %230, align 8
-  %232 = load i64, ptr %197, align 8
-  %233 = inttoptr i64 %232 to ptr
-  %234 = tail call i64 %233(i64 %0, i64 %231)
-  %235 = load i64, ptr %3, align 8
-  %236 = icmp eq i64 %235, 0
-  br i1 %236, label %237, label %268
-237:
-  %238 = load i64, ptr %191, align 8
-  %239 = sub nsw i64 %238, %228
-  %240 = freeze i64 %239
-  %241 = ashr i64 %240, 2
-  %242 = icmp slt i64 %241, 1
-  br i1 %242, label %268, label %258
+  %210 = icmp eq i64 %209, 0
+  br i1 %210, label %533, label %211
+211:
+  %212 = add i64 %0, 88
+  %213 = inttoptr i64 %212 to ptr
+  %214 = load i64, ptr %213, align 8
+  %215 = inttoptr i64 %214 to ptr
+  %216 = tail call i64 %215(i64 %0, i64 %209)
+  %217 = and i64 %216, -257
+  %218 = icmp eq i64 %217, 2
+  br i1 %218, label %533, label %219
+219:
+  %220 = load i64, ptr %3, align 8
+  %221 = icmp eq i64 %220, 8
+  br i1 %221, label %533, label %222
+222:
+  store i64 2, ptr %3, align 8
+  br label %533
+223:
+  %224 = add i64 %0, 56
+  %225 = inttoptr i64 %224 to ptr
+  store i64 %15, ptr %225, align 8
+  %226 = add i64 %0, 64
+  %227 = inttoptr i64 %226 to ptr
+  store i64 %18, ptr %227, align 8
+  %228 = add i64 %9, 296
+  %229 = inttoptr i64 %228 to ptr
+  %230 = load i64, ptr %229, align 8
+  %231 = icmp eq i64 %230, 0
+  br i1 %231, label %246, label %232
+232:
+  %233 = add i64 %0, 88
+  %234 = inttoptr i64 %233 to ptr
+  %235 = load i64, ptr %234, align 8
+  %236 = inttoptr i64 %235 to ptr
+  %237 = tail call i64 %236(i64 %0, i64 %230)
+  %238 = and i64 %237, -257
+  %239 = icmp eq i64 %238, 2
+  br i1 %239, label %244, label %240
+240:
+  %241 = load i64, ptr %3, align 8
+  %242 = icmp eq i64 %241, 8
+  br i1 %242, label %244, label %243
 243:
-  %244 = phi i64 [ %245, %243 ], [ 0, %221 ]
-  %245 = add nuw nsw i64 %244, 1
-  %246 = shl i64 %244, 3
-  %247 = add i64 %246, %280
-  %248 = inttoptr i64 %247 to ptr
-  %249 = load i64, ptr %248, align 8
-  %250 = shl i64 %249, 2
-  %251 = add i64 %250, %272
+  store i64 2, ptr %3, align 8
+  br label %244
+244:
+  %245 = icmp ne i64 %237, 258
+  br label %246
+246:
+  %247 = phi i1 [ %245, %244 ], [ false, %223 ]
+  %248 = xor i1 %37, true
+  %249 = or i1 %247, %248
+  br i1 %249, label %255, label %250
+250:
+  store i64 %12, ptr %225, align 8
+  store i64 %15, ptr %227, align 8
+  %251 = add i64 %9, 304
   %252 = inttoptr i64 %251 to ptr
-  %253 = load i32, ptr %252, align 4
-  %254 = shl i64 %244, 2
-  %255 = add i64 %254, %168
-  %256 = inttoptr i64 %255 to ptr
-  store i32 %253, ptr %256, align 4
-  %257 = icmp eq i64 %224, %245
-  br i1 %257, label %268, label %243
-258:
-  %259 = phi i64 [ %260, %258 ], [ 0, %237 ]
-  %260 = add nuw nsw i64 %259, 1
-  %261 = shl i64 %259, 2
-  %262 = add i64 %261, %228
-  %263 = inttoptr i64 %262 to ptr
-  %264 = load i32, ptr %263, align 4
-  %265 = add i64 %261, %168
-  %266 = inttoptr i64 %265 to ptr
-  store i32 %264, ptr %266, align 4
-  %267 = icmp eq i64 %260, %241
-  br i1 %267, label %268, label %258
-268:
-  store i64 %192, ptr %191, align 8
-  br label %287
-269:
-  %270 = phi ptr [ %220, %200 ], [ %187, %184 ]
-  %271 = phi i64 [ %218, %200 ], [ %185, %184 ]
-  %272 = phi i64 [ %217, %200 ], [ %193, %184 ]
-  %273 = load i64, ptr %270, align 8
-  %274 = shl i64 %273, 3
-  %275 = add i64 %168, -8
-  %276 = add i64 %275, %274
-  %277 = inttoptr i64 %276 to ptr
-  store i64 0, ptr %277, align 8
-  %278 = add i64 %271, 424
-  %279 = inttoptr i64 %278 to ptr
-  %280 = load i64, ptr %279, align 8
-  %281 = icmp eq i64 %280, 0
-  br i1 %281, label %226, label %221
-282:
-  %283 = add i64 %0, 240
-  %284 = inttoptr i64 %283 to ptr
-  %285 = load i64, ptr %284, align 8
-  %286 = add nsw i64 %285, %21
-  store i64 %286, ptr %284, align 8
-  br label %287
-287:
-  %288 = phi i1 [ false, %282 ], [ true, %179 ], [ true, %177 ], [ true, %151 ], [ true, %268 ]
-  %289 = add i64 %0, 272
-  %290 = inttoptr i64 %289 to ptr
-  %291 = load i64, ptr %290, align 8
-  %292 = icmp eq i64 %291, 0
-  br i1 %292, label %293, label %346
-293:
-  %294 = add i64 %0, 248
-  %295 = inttoptr i64 %294 to ptr
-  %296 = load i64, ptr %295, align 8
-  %297 = icmp eq i64 %296, 0
-  br i1 %297, label %298, label %346
-298:
-  store i64 %15, ptr %119, align 8
-  store i64 %18, ptr %121, align 8
-  br i1 %288, label %318, label %299
-299:
-  %300 = add i64 %9, 272
+  %253 = load i64, ptr %252, align 8
+  %254 = icmp eq i64 %253, 0
+  br i1 %254, label %257, label %519
+255:
+  %256 = or i1 %37, %247
+  br i1 %256, label %436, label %257
+257:
+  %258 = load i64, ptr %8, align 8
+  %259 = load i64, ptr %47, align 8
+  %260 = add nsw i64 %259, 1
+  store i64 %260, ptr %47, align 8
+  %261 = load i64, ptr %58, align 8
+  %262 = icmp slt i64 %259, %261
+  br i1 %262, label %263, label %441
+263:
+  %264 = add i64 %258, 336
+  %265 = inttoptr i64 %264 to ptr
+  %266 = load i64, ptr %265, align 8
+  %267 = add i64 %258, 328
+  %268 = inttoptr i64 %267 to ptr
+  %269 = load i64, ptr %268, align 8
+  %270 = load i64, ptr %50, align 8
+  %271 = shl i64 %259, 3
+  %272 = add nsw i64 %269, %266
+  %273 = mul nsw i64 %272, %271
+  %274 = add nsw i64 %273, %270
+  %275 = add i64 %0, 216
+  %276 = inttoptr i64 %275 to ptr
+  %277 = load i64, ptr %276, align 8
+  %278 = icmp eq i64 %277, 0
+  br i1 %278, label %283, label %279
+279:
+  %280 = load i64, ptr %30, align 8
+  %281 = add i64 %277, %271
+  %282 = inttoptr i64 %281 to ptr
+  store i64 %280, ptr %282, align 8
+  br label %283
+283:
+  %284 = icmp eq i64 %266, 0
+  br i1 %284, label %441, label %285
+285:
+  %286 = add i64 %0, 280
+  %287 = inttoptr i64 %286 to ptr
+  %288 = load i64, ptr %287, align 8
+  %289 = icmp eq i64 %288, 0
+  br i1 %289, label %290, label %441
+290:
+  %291 = load i64, ptr %8, align 8
+  %292 = add i64 %291, 336
+  %293 = inttoptr i64 %292 to ptr
+  %294 = load i64, ptr %293, align 8
+  %295 = shl nsw i64 %294, 3
+  %296 = add i64 %0, 48
+  %297 = inttoptr i64 %296 to ptr
+  %298 = load i64, ptr %297, align 8
+  %299 = add i64 %295, %274
+  %300 = add i64 %291, 368
   %301 = inttoptr i64 %300 to ptr
-  %302 = load i64, ptr %301, align 8
-  %303 = icmp eq i64 %302, 0
-  br i1 %303, label %318, label %304
-304:
-  %305 = add i64 %0, 88
-  %306 = inttoptr i64 %305 to ptr
-  %307 = load i64, ptr %306, align 8
+  %302 = add i64 %0, 88
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load i64, ptr %301, align 8
+  %305 = icmp eq i64 %304, 0
+  br i1 %305, label %423, label %306
+306:
+  %307 = add i64 %291, 352
   %308 = inttoptr i64 %307 to ptr
-  %309 = tail call i64 %308(i64 %0, i64 %302)
-  %310 = and i64 %309, -257
-  %311 = icmp eq i64 %310, 2
-  br i1 %311, label %316, label %312
-312:
-  %313 = load i64, ptr %3, align 8
-  %314 = icmp eq i64 %313, 8
-  br i1 %314, label %316, label %315
-315:
-  store i64 2, ptr %3, align 8
-  br label %316
-316:
-  %317 = icmp eq i64 %309, 258
-  br label %318
-318:
-  %319 = phi i1 [ true, %298 ], [ %317, %316 ], [ true, %299 ]
-  br i1 %37, label %320, label %321
-320:
-  store i64 %12, ptr %119, align 8
-  store i64 %15, ptr %121, align 8
-  br label %321
-321:
-  br i1 %319, label %322, label %342
-322:
-  %323 = select i1 %37, i64 288, i64 280
-  %324 = add i64 %323, %9
-  %325 = inttoptr i64 %324 to ptr
-  %326 = load i64, ptr %325, align 8
-  %327 = icmp eq i64 %326, 0
-  br i1 %327, label %346, label %328
-328:
-  %329 = add i64 %0, 88
-  %330 = inttoptr i64 %329 to ptr
-  %331 = load i64, ptr %330, align 8
-  %332 = inttoptr i64 %331 to ptr
-  %333 = tail call i64 %332(i64 %0, i64 %326)
-  %334 = and i64 %333, -257
-  %335 = icmp eq i64 %334, 2
-  br i1 %335, label %340, label %336
-336:
-  %337 = load i64, ptr %3, align 8
-  %338 = icmp eq i64 %337, 8
-  br i1 %338, label %340, label %339
-339:
-  store i64 2, ptr %3, align 8
-  br label %340
-340:
-  %341 = icmp eq i64 %333, 258
-  br i1 %341, label %346, label %342
-342:
-  %343 = load i64, ptr %3, align 8
-  %344 = icmp eq i64 %343, 0
-  br i1 %344, label %345, label %346
-345:
-  store i64 1, ptr %295, align 8
-  br label %346
-346:
-  br i1 %37, label %347, label %348
-347:
-  store i64 %12, ptr %119, align 8
-  store i64 %15, ptr %121, align 8
-  br label %380
-348:
-  store i64 %15, ptr %119, align 8
-  store i64 %18, ptr %121, align 8
-  %349 = load i64, ptr %3, align 8
-  %350 = icmp eq i64 %349, 0
-  br i1 %350, label %351, label %380
-351:
-  %352 = add i64 %0, 248
-  %353 = inttoptr i64 %352 to ptr
-  %354 = load i64, ptr %353, align 8
-  %355 = icmp eq i64 %354, 0
-  br i1 %355, label %356, label %360
-356:
-  %357 = load i64, ptr %47, align 8
-  %358 = load i64, ptr %58, align 8
-  %359 = icmp sgt i64 %357, %358
-  br i1 %359, label %360, label %380
-360:
-  store i64 4, ptr %3, align 8
-  br label %380
+  %309 = add i64 %291, 360
+  %310 = inttoptr i64 %309 to ptr
+  %311 = add i64 %291, 312
+  %312 = inttoptr i64 %311 to ptr
+  %313 = add i64 %291, 328
+  %314 = inttoptr i64 %313 to ptr
+  %315 = load i64, ptr %314, align 8
+  %316 = add i64 %315, %294
+  %317 = shl i64 %316, 3
+  %318 = load i64, ptr %312, align 8
+  %319 = load i64, ptr %310, align 8
+  %320 = or i64 %319, %318
+  %321 = load i64, ptr %308, align 8
+  %322 = inttoptr i64 %321 to ptr
+  %323 = tail call i64 %322(i64 %0, i64 %299, i64 %317, i64 1, i64 %320)
+  %324 = load i64, ptr %8, align 8
+  %325 = add i64 %324, 336
+  %326 = inttoptr i64 %325 to ptr
+  br label %423
+327:
+  %328 = add i64 %425, 312
+  %329 = inttoptr i64 %328 to ptr
+  %330 = load i64, ptr %329, align 8
+  %331 = icmp eq i64 %330, 0
+  %332 = add i64 %425, 432
+  %333 = inttoptr i64 %332 to ptr
+  br i1 %331, label %334, label %372
+334:
+  %335 = load i64, ptr %333, align 8
+  %336 = ashr i64 %335, 1
+  %337 = icmp slt i64 %336, 4
+  br i1 %337, label %349, label %338
+338:
+  %339 = phi i64 [ %347, %338 ], [ 4, %334 ]
+  %340 = phi i64 [ %339, %338 ], [ 0, %334 ]
+  %341 = shl nsw i64 %340, 3
+  %342 = add nsw i64 %341, %426
+  %343 = add nsw i64 %341, %274
+  %344 = inttoptr i64 %342 to ptr
+  %345 = load <4 x i64>, ptr %344, align 8
+  %346 = inttoptr i64 %343 to ptr
+  store <4 x i64> %345, ptr %346, align 8
+  %347 = add nuw nsw i64 %339, 4
+  %348 = icmp sgt i64 %347, %336
+  br i1 %348, label %349, label %338
+349:
+  %350 = phi i64 [ 0, %334 ], [ %339, %338 ]
+  %351 = and i64 %335, 4
+  %352 = icmp eq i64 %351, 0
+  br i1 %352, label %361, label %353
+353:
+  %354 = shl nsw i64 %350, 3
+  %355 = add nsw i64 %354, %426
+  %356 = add nsw i64 %354, %274
+  %357 = inttoptr i64 %355 to ptr
+  %358 = load <2 x i64>, ptr %357, align 8
+  %359 = inttoptr i64 %356 to ptr
+  store <2 x i64> %358, ptr %359, align 8
+  %360 = or disjoint i64 %350, 2
+  br label %361
 361:
-  %362 = icmp eq i64 %78, 0
-  br label %363
-363:
-  %364 = phi i1 [ true, %6 ], [ %362, %361 ]
-  %365 = and i1 %37, %364
-  br i1 %365, label %82, label %117
-366:
-  %367 = add i64 %0, 88
+  %362 = phi i64 [ %360, %353 ], [ %350, %349 ]
+  %363 = and i64 %335, 2
+  %364 = icmp eq i64 %363, 0
+  br i1 %364, label %372, label %365
+365:
+  %366 = shl i64 %362, 3
+  %367 = add i64 %366, %426
   %368 = inttoptr i64 %367 to ptr
   %369 = load i64, ptr %368, align 8
-  %370 = inttoptr i64 %369 to ptr
-  %371 = tail call i64 %370(i64 %0, i64 %147)
-  %372 = and i64 %371, -257
-  %373 = icmp eq i64 %372, 2
-  br i1 %373, label %378, label %374
-374:
-  %375 = load i64, ptr %3, align 8
-  %376 = icmp eq i64 %375, 8
-  br i1 %376, label %378, label %377
-377:
-  store i64 2, ptr %3, align 8
-  br label %378
+  %370 = add i64 %366, %274
+  %371 = inttoptr i64 %370 to ptr
+  store i64 %369, ptr %371, align 8
+  br label %372
+372:
+  %373 = phi i64 [ %336, %361 ], [ %336, %365 ], [ 0, %327 ]
+  %374 = shl nsw i64 %373, 1
+  %375 = load i64, ptr %333, align 8
+  %376 = sub i64 %375, %374
+  %377 = icmp slt i64 %376, 1
+  br i1 %377, label %422, label %395
 378:
-  %379 = icmp eq i64 %371, 258
-  br i1 %379, label %151, label %282
-380:
+  %379 = load i64, ptr %17, align 8
+  store i64 %426, ptr %225, align 8
+  store i64 %379, ptr %227, align 8
+  %380 = load i64, ptr %297, align 8
+  %381 = add i64 %425, 312
+  %382 = inttoptr i64 %381 to ptr
+  %383 = load i64, ptr %382, align 8
+  %384 = load i64, ptr %303, align 8
+  %385 = inttoptr i64 %384 to ptr
+  %386 = tail call i64 %385(i64 %0, i64 %383)
+  %387 = load i64, ptr %3, align 8
+  %388 = icmp eq i64 %387, 0
+  br i1 %388, label %389, label %422
+389:
+  %390 = load i64, ptr %297, align 8
+  %391 = sub nsw i64 %390, %380
+  %392 = freeze i64 %391
+  %393 = ashr i64 %392, 2
+  %394 = icmp slt i64 %393, 1
+  br i1 %394, label %422, label %412
+395:
+  %396 = phi i64 [ %398, %395 ], [ %376, %372 ]
+  %397 = phi i64 [ %399, %395 ], [ %374, %372 ]
+  %398 = add nsw i64 %396, -1
+  %399 = add i64 %397, 1
+  %400 = shl i64 %397, 3
+  %401 = add i64 %400, %434
+  %402 = inttoptr i64 %401 to ptr
+  %403 = load i64, ptr %402, align 8
+  %404 = shl i64 %403, 2
+  %405 = add i64 %404, %426
+  %406 = inttoptr i64 %405 to ptr
+  %407 = load i32, ptr %406, align 4
+  %408 = shl i64 %397, 2
+  %409 = add i64 %408, %274
+  %410 = inttoptr i64 %409 to ptr
+  store i32 %407, ptr %410, align 4
+  %411 = icmp samesign ugt i64 %396, 1
+  br i1 %411, label %395, label %422
+412:
+  %413 = phi i64 [ %414, %412 ], [ 0, %389 ]
+  %414 = add nuw nsw i64 %413, 1
+  %415 = shl i64 %413, 2
+  %416 = add i64 %415, %380
+  %417 = inttoptr i64 %416 to ptr
+  %418 = load i32, ptr %417, align 4
+  %419 = add i64 %415, %274
+  %420 = inttoptr i64 %419 to ptr
+  store i32 %418, ptr %420, align 4
+  %421 = icmp eq i64 %414, %393
+  br i1 %421, label %422, label %412
+422:
+  store i64 %298, ptr %297, align 8
+  br label %441
+423:
+  %424 = phi ptr [ %326, %306 ], [ %293, %290 ]
+  %425 = phi i64 [ %324, %306 ], [ %291, %290 ]
+  %426 = phi i64 [ %323, %306 ], [ %299, %290 ]
+  %427 = load i64, ptr %424, align 8
+  %428 = shl i64 %427, 3
+  %429 = add i64 %274, -8
+  %430 = add i64 %429, %428
+  %431 = inttoptr i64 %430 to ptr
+  store i64 0, ptr %431, align 8
+  %432 = add i64 %425, 424
+  %433 = inttoptr i64 %432 to ptr
+  %434 = load i64, ptr %433, align 8
+  %435 = icmp eq i64 %434, 0
+  br i1 %435, label %378, label %327
+436:
+  %437 = add i64 %0, 240
+  %438 = inttoptr i64 %437 to ptr
+  %439 = load i64, ptr %438, align 8
+  %440 = add nsw i64 %439, %21
+  store i64 %440, ptr %438, align 8
+  br label %441
+441:
+  %442 = phi i1 [ false, %436 ], [ true, %285 ], [ true, %283 ], [ true, %257 ], [ true, %422 ]
+  %443 = add i64 %0, 272
+  %444 = inttoptr i64 %443 to ptr
+  %445 = load i64, ptr %444, align 8
+  %446 = icmp eq i64 %445, 0
+  br i1 %446, label %447, label %500
+447:
+  %448 = add i64 %0, 248
+  %449 = inttoptr i64 %448 to ptr
+  %450 = load i64, ptr %449, align 8
+  %451 = icmp eq i64 %450, 0
+  br i1 %451, label %452, label %500
+452:
+  store i64 %15, ptr %225, align 8
+  store i64 %18, ptr %227, align 8
+  br i1 %442, label %472, label %453
+453:
+  %454 = add i64 %9, 272
+  %455 = inttoptr i64 %454 to ptr
+  %456 = load i64, ptr %455, align 8
+  %457 = icmp eq i64 %456, 0
+  br i1 %457, label %472, label %458
+458:
+  %459 = add i64 %0, 88
+  %460 = inttoptr i64 %459 to ptr
+  %461 = load i64, ptr %460, align 8
+  %462 = inttoptr i64 %461 to ptr
+  %463 = tail call i64 %462(i64 %0, i64 %456)
+  %464 = and i64 %463, -257
+  %465 = icmp eq i64 %464, 2
+  br i1 %465, label %470, label %466
+466:
+  %467 = load i64, ptr %3, align 8
+  %468 = icmp eq i64 %467, 8
+  br i1 %468, label %470, label %469
+469:
+  store i64 2, ptr %3, align 8
+  br label %470
+470:
+  %471 = icmp eq i64 %463, 258
+  br label %472
+472:
+  %473 = phi i1 [ true, %452 ], [ %471, %470 ], [ true, %453 ]
+  br i1 %37, label %474, label %475
+474:
+  store i64 %12, ptr %225, align 8
+  store i64 %15, ptr %227, align 8
+  br label %475
+475:
+  br i1 %473, label %476, label %496
+476:
+  %477 = select i1 %37, i64 288, i64 280
+  %478 = add i64 %477, %9
+  %479 = inttoptr i64 %478 to ptr
+  %480 = load i64, ptr %479, align 8
+  %481 = icmp eq i64 %480, 0
+  br i1 %481, label %500, label %482
+482:
+  %483 = add i64 %0, 88
+  %484 = inttoptr i64 %483 to ptr
+  %485 = load i64, ptr %484, align 8
+  %486 = inttoptr i64 %485 to ptr
+  %487 = tail call i64 %486(i64 %0, i64 %480)
+  %488 = and i64 %487, -257
+  %489 = icmp eq i64 %488, 2
+  br i1 %489, label %494, label %490
+490:
+  %491 = load i64, ptr %3, align 8
+  %492 = icmp eq i64 %491, 8
+  br i1 %492, label %494, label %493
+493:
+  store i64 2, ptr %3, align 8
+  br label %494
+494:
+  %495 = icmp eq i64 %487, 258
+  br i1 %495, label %500, label %496
+496:
+  %497 = load i64, ptr %3, align 8
+  %498 = icmp eq i64 %497, 0
+  br i1 %498, label %499, label %500
+499:
+  store i64 1, ptr %449, align 8
+  br label %500
+500:
+  br i1 %37, label %501, label %502
+501:
+  store i64 %12, ptr %225, align 8
+  store i64 %15, ptr %227, align 8
+  br label %533
+502:
+  store i64 %15, ptr %225, align 8
+  store i64 %18, ptr %227, align 8
+  %503 = load i64, ptr %3, align 8
+  %504 = icmp eq i64 %503, 0
+  br i1 %504, label %505, label %533
+505:
+  %506 = add i64 %0, 248
+  %507 = inttoptr i64 %506 to ptr
+  %508 = load i64, ptr %507, align 8
+  %509 = icmp eq i64 %508, 0
+  br i1 %509, label %510, label %514
+510:
+  %511 = load i64, ptr %47, align 8
+  %512 = load i64, ptr %58, align 8
+  %513 = icmp sgt i64 %511, %512
+  br i1 %513, label %514, label %533
+514:
+  store i64 4, ptr %3, align 8
+  br label %533
+515:
+  %516 = phi i64 [ %170, %136 ], [ 0, %96 ], [ %184, %171 ]
+  %517 = icmp eq i64 %516, 0
+  %518 = and i1 %37, %517
+  br i1 %518, label %188, label %223
+519:
+  %520 = add i64 %0, 88
+  %521 = inttoptr i64 %520 to ptr
+  %522 = load i64, ptr %521, align 8
+  %523 = inttoptr i64 %522 to ptr
+  %524 = tail call i64 %523(i64 %0, i64 %253)
+  %525 = and i64 %524, -257
+  %526 = icmp eq i64 %525, 2
+  br i1 %526, label %531, label %527
+527:
+  %528 = load i64, ptr %3, align 8
+  %529 = icmp eq i64 %528, 8
+  br i1 %529, label %531, label %530
+530:
+  store i64 2, ptr %3, align 8
+  br label %531
+531:
+  %532 = icmp eq i64 %524, 258
+  br i1 %532, label %257, label %436
+533:
   ret i64 0
 }
 define noundef i64 @emit_cut(i64 %0) nounwind {
@@ -1303,7 +1634,7 @@ define noundef i64 @emit_cut(i64 %0) nounwind {
   %3 = inttoptr i64 %2 to ptr
   %4 = load i64, ptr %3, align 8
   %5 = icmp eq i64 %4, 0
-  br i1 %5, label %6, label %202
+  br i1 %5, label %6, label %307
 6:
   %7 = add i64 %0, 32
   %8 = inttoptr i64 %7 to ptr
@@ -1362,201 +1693,317 @@ define noundef i64 @emit_cut(i64 %0) nounwind {
   %59 = load i64, ptr %58, align 8
   %60 = icmp slt i64 %48, %59
   %61 = select i1 %60, i64 %56, i64 %15
-  %62 = tail call i64 @llvm.smax.i64(i64 %45, i64 0)
-  %63 = shl nuw i64 %62, 1
-  %64 = icmp sgt i64 %63, 0
-  br i1 %64, label %65, label %199
-65:
-  %66 = phi i64 [ %78, %65 ], [ 0, %6 ]
-  %67 = phi i64 [ %68, %65 ], [ 0, %6 ]
-  %68 = add nuw nsw i64 %67, 1
-  %69 = shl i64 %67, 2
-  %70 = add i64 %69, %15
-  %71 = inttoptr i64 %70 to ptr
-  %72 = load i32, ptr %71, align 4
-  %73 = add i64 %69, %38
-  %74 = inttoptr i64 %73 to ptr
-  %75 = load i32, ptr %74, align 4
-  %76 = xor i32 %75, %72
-  %77 = zext i32 %76 to i64
-  %78 = or i64 %66, %77
-  %79 = add i64 %69, %61
-  %80 = inttoptr i64 %79 to ptr
-  store i32 %72, ptr %80, align 4
-  %81 = icmp eq i64 %68, %63
-  br i1 %81, label %197, label %65
-82:
-  %83 = add i64 %9, 408
-  %84 = inttoptr i64 %83 to ptr
-  %85 = load i64, ptr %84, align 8
-  %86 = icmp eq i64 %85, 0
-  br i1 %86, label %117, label %87
-87:
-  %88 = add i64 %0, 256
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load i64, ptr %89, align 8
-  %91 = add i64 %0, 272
+  %62 = icmp sgt i64 %45, 6
+  br i1 %62, label %63, label %96
+63:
+  %64 = phi i64 [ %72, %63 ], [ 4, %6 ]
+  %65 = phi i64 [ %64, %63 ], [ 0, %6 ]
+  %66 = shl nsw i64 %65, 3
+  %67 = add nsw i64 %66, %15
+  %68 = add nsw i64 %66, %61
+  %69 = inttoptr i64 %67 to ptr
+  %70 = load <4 x i64>, ptr %69, align 8
+  %71 = inttoptr i64 %68 to ptr
+  store <4 x i64> %70, ptr %71, align 8
+  %72 = add nuw nsw i64 %64, 4
+  %73 = icmp sgt i64 %72, %45
+  br i1 %73, label %74, label %63
+74:
+  %75 = and i64 %45, 2
+  %76 = icmp eq i64 %75, 0
+  br i1 %76, label %85, label %77
+77:
+  %78 = shl nsw i64 %64, 3
+  %79 = add nsw i64 %78, %15
+  %80 = add nsw i64 %78, %61
+  %81 = inttoptr i64 %79 to ptr
+  %82 = load <2 x i64>, ptr %81, align 8
+  %83 = inttoptr i64 %80 to ptr
+  store <2 x i64> %82, ptr %83, align 8
+  %84 = or disjoint i64 %64, 2
+  br label %85
+85:
+  %86 = phi i64 [ %84, %77 ], [ %64, %74 ]
+  %87 = and i64 %45, 1
+  %88 = icmp eq i64 %87, 0
+  br i1 %88, label %100, label %89
+89:
+  %90 = shl i64 %86, 3
+  %91 = add i64 %90, %15
   %92 = inttoptr i64 %91 to ptr
   %93 = load i64, ptr %92, align 8
-  %94 = or i64 %93, %90
-  %95 = add i64 %0, 248
-  %96 = inttoptr i64 %95 to ptr
-  %97 = load i64, ptr %96, align 8
-  %98 = or i64 %94, %97
-  %99 = icmp eq i64 %98, 0
-  br i1 %99, label %100, label %202
+  %94 = add i64 %90, %61
+  %95 = inttoptr i64 %94 to ptr
+  store i64 %93, ptr %95, align 8
+  br label %100
+96:
+  %97 = tail call i64 @llvm.smax.i64(i64 %45, i64 0)
+  %98 = shl nuw nsw i64 %97, 1
+  %99 = icmp slt i64 %45, 1
+  br i1 %99, label %303, label %171
 100:
-  store i64 1, ptr %89, align 8
-  %101 = add i64 %9, 288
-  %102 = inttoptr i64 %101 to ptr
-  %103 = load i64, ptr %102, align 8
-  %104 = icmp eq i64 %103, 0
-  br i1 %104, label %202, label %105
-105:
-  %106 = add i64 %0, 88
-  %107 = inttoptr i64 %106 to ptr
-  %108 = load i64, ptr %107, align 8
-  %109 = inttoptr i64 %108 to ptr
-  %110 = tail call i64 %109(i64 %0, i64 %103)
-  %111 = and i64 %110, -257
-  %112 = icmp eq i64 %111, 2
-  br i1 %112, label %202, label %113
-113:
-  %114 = load i64, ptr %3, align 8
-  %115 = icmp eq i64 %114, 8
-  br i1 %115, label %202, label %116
-116:
-  store i64 2, ptr %3, align 8
-  br label %202
-117:
-  %118 = add i64 %0, 56
-  %119 = inttoptr i64 %118 to ptr
-  store i64 %15, ptr %119, align 8
-  %120 = add i64 %0, 64
-  %121 = inttoptr i64 %120 to ptr
-  store i64 %18, ptr %121, align 8
-  %122 = add i64 %0, 240
+  %101 = tail call i64 @llvm.usub.sat.i64(i64 %45, i64 12)
+  %102 = icmp samesign ugt i64 %45, 12
+  br i1 %102, label %103, label %136
+103:
+  %104 = phi i64 [ %134, %103 ], [ 0, %100 ]
+  %105 = phi i64 [ %133, %103 ], [ 0, %100 ]
+  %106 = shl nsw i64 %104, 3
+  %107 = add nsw i64 %106, %15
+  %108 = add nsw i64 %106, %38
+  %109 = inttoptr i64 %107 to ptr
+  %110 = load <4 x i64>, ptr %109, align 8
+  %111 = add i64 %107, 32
+  %112 = inttoptr i64 %111 to ptr
+  %113 = load <4 x i64>, ptr %112, align 8
+  %114 = add i64 %107, 64
+  %115 = inttoptr i64 %114 to ptr
+  %116 = load <4 x i64>, ptr %115, align 8
+  %117 = inttoptr i64 %108 to ptr
+  %118 = load <4 x i64>, ptr %117, align 8
+  %119 = add i64 %108, 32
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load <4 x i64>, ptr %120, align 8
+  %122 = add i64 %108, 64
   %123 = inttoptr i64 %122 to ptr
-  %124 = load i64, ptr %123, align 8
-  %125 = add nsw i64 %124, %21
-  store i64 %125, ptr %123, align 8
-  %126 = add i64 %0, 272
-  %127 = inttoptr i64 %126 to ptr
-  %128 = load i64, ptr %127, align 8
-  %129 = icmp eq i64 %128, 0
-  br i1 %129, label %130, label %182
-130:
-  %131 = add i64 %0, 248
-  %132 = inttoptr i64 %131 to ptr
-  %133 = load i64, ptr %132, align 8
-  %134 = icmp eq i64 %133, 0
-  br i1 %134, label %135, label %182
-135:
-  store i64 %15, ptr %119, align 8
-  store i64 %18, ptr %121, align 8
-  %136 = add i64 %9, 272
-  %137 = inttoptr i64 %136 to ptr
-  %138 = load i64, ptr %137, align 8
-  %139 = icmp eq i64 %138, 0
-  br i1 %139, label %154, label %140
-140:
-  %141 = add i64 %0, 88
-  %142 = inttoptr i64 %141 to ptr
-  %143 = load i64, ptr %142, align 8
-  %144 = inttoptr i64 %143 to ptr
-  %145 = tail call i64 %144(i64 %0, i64 %138)
-  %146 = and i64 %145, -257
-  %147 = icmp eq i64 %146, 2
-  br i1 %147, label %152, label %148
-148:
-  %149 = load i64, ptr %3, align 8
-  %150 = icmp eq i64 %149, 8
-  br i1 %150, label %152, label %151
-151:
+  %124 = load <4 x i64>, ptr %123, align 8
+  %125 = icmp ne <4 x i64> %110, %118
+  %126 = icmp ne <4 x i64> %113, %121
+  %127 = or <4 x i1> %125, %126
+  %128 = icmp ne <4 x i64> %116, %124
+  %129 = or <4 x i1> %127, %128
+  %130 = bitcast <4 x i1> %129 to i4
+  %131 = icmp ne i4 %130, 0
+  %132 = zext i1 %131 to i64
+  %133 = or i64 %105, %132
+  %134 = add nuw nsw i64 %104, 12
+  %135 = icmp samesign ult i64 %134, %101
+  br i1 %135, label %103, label %136
+136:
+  %137 = phi i64 [ 0, %100 ], [ %133, %103 ]
+  %138 = shl nsw i64 %101, 3
+  %139 = add nsw i64 %138, %15
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load <4 x i64>, ptr %140, align 8
+  %142 = add nsw i64 %138, %38
+  %143 = inttoptr i64 %142 to ptr
+  %144 = load <4 x i64>, ptr %143, align 8
+  %145 = icmp ne <4 x i64> %141, %144
+  %146 = sub nsw i64 %45, %101
+  %147 = add nsw i64 %146, -4
+  %148 = shl i64 %147, 2
+  %149 = and i64 %148, -8
+  %150 = add i64 %149, %139
+  %151 = inttoptr i64 %150 to ptr
+  %152 = load <4 x i64>, ptr %151, align 8
+  %153 = add i64 %149, %142
+  %154 = inttoptr i64 %153 to ptr
+  %155 = load <4 x i64>, ptr %154, align 8
+  %156 = icmp ne <4 x i64> %152, %155
+  %157 = or <4 x i1> %145, %156
+  %158 = shl i64 %147, 3
+  %159 = add i64 %158, %139
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load <4 x i64>, ptr %160, align 8
+  %162 = add i64 %158, %142
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load <4 x i64>, ptr %163, align 8
+  %165 = icmp ne <4 x i64> %161, %164
+  %166 = or <4 x i1> %157, %165
+  %167 = bitcast <4 x i1> %166 to i4
+  %168 = icmp ne i4 %167, 0
+  %169 = zext i1 %168 to i64
+  %170 = or i64 %137, %169
+  br label %303
+171:
+  %172 = phi i64 [ %184, %171 ], [ 0, %96 ]
+  %173 = phi i64 [ %174, %171 ], [ 0, %96 ]
+  %174 = add nuw nsw i64 %173, 1
+  %175 = shl i64 %173, 2
+  %176 = add i64 %175, %15
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load i32, ptr %177, align 4
+  %179 = add i64 %175, %38
+  %180 = inttoptr i64 %179 to ptr
+  %181 = load i32, ptr %180, align 4
+  %182 = xor i32 %181, %178
+  %183 = zext i32 %182 to i64
+  %184 = or i64 %172, %183
+  %185 = add i64 %175, %61
+  %186 = inttoptr i64 %185 to ptr
+  store i32 %178, ptr %186, align 4
+  %187 = icmp eq i64 %174, %98
+  br i1 %187, label %303, label %171
+188:
+  %189 = add i64 %9, 408
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = icmp eq i64 %191, 0
+  br i1 %192, label %223, label %193
+193:
+  %194 = add i64 %0, 256
+  %195 = inttoptr i64 %194 to ptr
+  %196 = load i64, ptr %195, align 8
+  %197 = add i64 %0, 272
+  %198 = inttoptr i64 %197 to ptr
+  %199 = load i64, ptr %198, align 8
+  %200 = or i64 %199, %196
+  %201 = add i64 %0, 248
+  %202 = inttoptr i64 %201 to ptr
+  %203 = load i64, ptr %202, align 8
+  %204 = or i64 %200, %203
+  %205 = icmp eq i64 %204, 0
+  br i1 %205, label %206, label %307
+206:
+  store i64 1, ptr %195, align 8
+  %207 = add i64 %9, 288
+  %208 = inttoptr i64 %207 to ptr
+  %209 = load i64, ptr %208, align 8
+  %210 = icmp eq i64 %209, 0
+  br i1 %210, label %307, label %211
+211:
+  %212 = add i64 %0, 88
+  %213 = inttoptr i64 %212 to ptr
+  %214 = load i64, ptr %213, align 8
+  %215 = inttoptr i64 %214 to ptr
+  %216 = tail call i64 %215(i64 %0, i64 %209)
+  %217 = and i64 %216, -257
+  %218 = icmp eq i64 %217, 2
+  br i1 %218, label %307, label %219
+219:
+  %220 = load i64, ptr %3, align 8
+  %221 = icmp eq i64 %220, 8
+  br i1 %221, label %307, label %222
+222:
   store i64 2, ptr %3, align 8
-  br label %152
-152:
-  %153 = icmp ne i64 %145, 258
-  br label %154
-154:
-  %155 = phi i1 [ %153, %152 ], [ false, %135 ]
-  br i1 %37, label %156, label %157
-156:
-  store i64 %12, ptr %119, align 8
-  store i64 %15, ptr %121, align 8
-  br label %157
-157:
-  br i1 %155, label %178, label %158
-158:
-  %159 = select i1 %37, i64 288, i64 280
-  %160 = add i64 %159, %9
-  %161 = inttoptr i64 %160 to ptr
-  %162 = load i64, ptr %161, align 8
-  %163 = icmp eq i64 %162, 0
-  br i1 %163, label %182, label %164
-164:
-  %165 = add i64 %0, 88
-  %166 = inttoptr i64 %165 to ptr
-  %167 = load i64, ptr %166, align 8
-  %168 = inttoptr i64 %167 to ptr
-  %169 = tail call i64 %168(i64 %0, i64 %162)
-  %170 = and i64 %169, -257
-  %171 = icmp eq i64 %170, 2
-  br i1 %171, label %176, label %172
-172:
-  %173 = load i64, ptr %3, align 8
-  %174 = icmp eq i64 %173, 8
-  br i1 %174, label %176, label %175
-175:
+  br label %307
+223:
+  %224 = add i64 %0, 56
+  %225 = inttoptr i64 %224 to ptr
+  store i64 %15, ptr %225, align 8
+  %226 = add i64 %0, 64
+  %227 = inttoptr i64 %226 to ptr
+  store i64 %18, ptr %227, align 8
+  %228 = add i64 %0, 240
+  %229 = inttoptr i64 %228 to ptr
+  %230 = load i64, ptr %229, align 8
+  %231 = add nsw i64 %230, %21
+  store i64 %231, ptr %229, align 8
+  %232 = add i64 %0, 272
+  %233 = inttoptr i64 %232 to ptr
+  %234 = load i64, ptr %233, align 8
+  %235 = icmp eq i64 %234, 0
+  br i1 %235, label %236, label %288
+236:
+  %237 = add i64 %0, 248
+  %238 = inttoptr i64 %237 to ptr
+  %239 = load i64, ptr %238, align 8
+  %240 = icmp eq i64 %239, 0
+  br i1 %240, label %241, label %288
+241:
+  store i64 %15, ptr %225, align 8
+  store i64 %18, ptr %227, align 8
+  %242 = add i64 %9, 272
+  %243 = inttoptr i64 %242 to ptr
+  %244 = load i64, ptr %243, align 8
+  %245 = icmp eq i64 %244, 0
+  br i1 %245, label %260, label %246
+246:
+  %247 = add i64 %0, 88
+  %248 = inttoptr i64 %247 to ptr
+  %249 = load i64, ptr %248, align 8
+  %250 = inttoptr i64 %249 to ptr
+  %251 = tail call i64 %250(i64 %0, i64 %244)
+  %252 = and i64 %251, -257
+  %253 = icmp eq i64 %252, 2
+  br i1 %253, label %258, label %254
+254:
+  %255 = load i64, ptr %3, align 8
+  %256 = icmp eq i64 %255, 8
+  br i1 %256, label %258, label %257
+257:
   store i64 2, ptr %3, align 8
-  br label %176
-176:
-  %177 = icmp eq i64 %169, 258
-  br i1 %177, label %182, label %178
-178:
-  %179 = load i64, ptr %3, align 8
-  %180 = icmp eq i64 %179, 0
-  br i1 %180, label %181, label %182
-181:
-  store i64 1, ptr %132, align 8
-  br label %182
-182:
-  br i1 %37, label %183, label %184
-183:
-  store i64 %12, ptr %119, align 8
-  store i64 %15, ptr %121, align 8
-  br label %202
-184:
-  store i64 %15, ptr %119, align 8
-  store i64 %18, ptr %121, align 8
-  %185 = load i64, ptr %3, align 8
-  %186 = icmp eq i64 %185, 0
-  br i1 %186, label %187, label %202
-187:
-  %188 = add i64 %0, 248
-  %189 = inttoptr i64 %188 to ptr
-  %190 = load i64, ptr %189, align 8
-  %191 = icmp eq i64 %190, 0
-  br i1 %191, label %192, label %196
-192:
-  %193 = load i64, ptr %47, align 8
-  %194 = load i64, ptr %58, align 8
-  %195 = icmp sgt i64 %193, %194
-  br i1 %195, label %196, label %202
-196:
+  br label %258
+258:
+  %259 = icmp ne i64 %251, 258
+  br label %260
+260:
+  %261 = phi i1 [ %259, %258 ], [ false, %241 ]
+  br i1 %37, label %262, label %263
+262:
+  store i64 %12, ptr %225, align 8
+  store i64 %15, ptr %227, align 8
+  br label %263
+263:
+  br i1 %261, label %284, label %264
+264:
+  %265 = select i1 %37, i64 288, i64 280
+  %266 = add i64 %265, %9
+  %267 = inttoptr i64 %266 to ptr
+  %268 = load i64, ptr %267, align 8
+  %269 = icmp eq i64 %268, 0
+  br i1 %269, label %288, label %270
+270:
+  %271 = add i64 %0, 88
+  %272 = inttoptr i64 %271 to ptr
+  %273 = load i64, ptr %272, align 8
+  %274 = inttoptr i64 %273 to ptr
+  %275 = tail call i64 %274(i64 %0, i64 %268)
+  %276 = and i64 %275, -257
+  %277 = icmp eq i64 %276, 2
+  br i1 %277, label %282, label %278
+278:
+  %279 = load i64, ptr %3, align 8
+  %280 = icmp eq i64 %279, 8
+  br i1 %280, label %282, label %281
+281:
+  store i64 2, ptr %3, align 8
+  br label %282
+282:
+  %283 = icmp eq i64 %275, 258
+  br i1 %283, label %288, label %284
+284:
+  %285 = load i64, ptr %3, align 8
+  %286 = icmp eq i64 %285, 0
+  br i1 %286, label %287, label %288
+287:
+  store i64 1, ptr %238, align 8
+  br label %288
+288:
+  br i1 %37, label %289, label %290
+289:
+  store i64 %12, ptr %225, align 8
+  store i64 %15, ptr %227, align 8
+  br label %307
+290:
+  store i64 %15, ptr %225, align 8
+  store i64 %18, ptr %227, align 8
+  %291 = load i64, ptr %3, align 8
+  %292 = icmp eq i64 %291, 0
+  br i1 %292, label %293, label %307
+293:
+  %294 = add i64 %0, 248
+  %295 = inttoptr i64 %294 to ptr
+  %296 = load i64, ptr %295, align 8
+  %297 = icmp eq i64 %296, 0
+  br i1 %297, label %298, label %302
+298:
+  %299 = load i64, ptr %47, align 8
+  %300 = load i64, ptr %58, align 8
+  %301 = icmp sgt i64 %299, %300
+  br i1 %301, label %302, label %307
+302:
   store i64 4, ptr %3, align 8
-  br label %202
-197:
-  %198 = icmp eq i64 %78, 0
-  br label %199
-199:
-  %200 = phi i1 [ true, %6 ], [ %198, %197 ]
-  %201 = and i1 %37, %200
-  br i1 %201, label %82, label %117
-202:
+  br label %307
+303:
+  %304 = phi i64 [ %170, %136 ], [ 0, %96 ], [ %184, %171 ]
+  %305 = icmp eq i64 %304, 0
+  %306 = and i1 %37, %305
+  br i1 %306, label %188, label %223
+307:
   ret i64 0
 }
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @generate_0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = add i64 %1, 32
   %7 = inttoptr i64 %6 to ptr
   %8 = load i64, ptr %7, align 8
@@ -1595,7 +2042,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %33 = urem i64 %30, 61
   %34 = icmp eq i64 %33, 0
   %35 = or i1 %32, %34
-  br i1 %35, label %36, label %477
+  br i1 %35, label %36, label %536
 36:
   %37 = load i64, ptr %7, align 8
   %38 = add i64 %37, 328
@@ -1642,7 +2089,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %73 = phi i64 [ %71, %64 ], [ %61, %60 ]
   %74 = and i64 %40, 1
   %75 = icmp eq i64 %74, 0
-  br i1 %75, label %477, label %76
+  br i1 %75, label %536, label %76
 76:
   %77 = shl i64 %73, 3
   %78 = add i64 %77, %27
@@ -1651,11 +2098,11 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %81 = add i64 %77, %47
   %82 = inttoptr i64 %81 to ptr
   store i64 %80, ptr %82, align 8
-  br label %477
+  br label %536
 83:
-  %84 = phi i64 [ 208, %10 ], [ 288, %477 ]
-  %85 = phi i64 [ %4, %10 ], [ %485, %477 ]
-  %86 = phi ptr [ %12, %10 ], [ %22, %477 ]
+  %84 = phi i64 [ 208, %10 ], [ 288, %536 ]
+  %85 = phi i64 [ %4, %10 ], [ %544, %536 ]
+  %86 = phi ptr [ %12, %10 ], [ %22, %536 ]
   %87 = add i64 %1, %84
   %88 = inttoptr i64 %87 to ptr
   store i64 %85, ptr %88, align 8
@@ -1757,374 +2204,95 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %164 = add i64 %1, 256
   %165 = inttoptr i64 %164 to ptr
   store i64 0, ptr %165, align 8
-  %166 = add i64 %105, 400
+  %166 = add i64 %1, 264
   %167 = inttoptr i64 %166 to ptr
   %168 = load i64, ptr %167, align 8
-  %169 = icmp slt i64 %168, 1
-  br i1 %169, label %486, label %170
-170:
-  %171 = add i64 %1, 264
-  %172 = inttoptr i64 %171 to ptr
-  br label %173
-173:
-  %174 = phi i64 [ 0, %170 ], [ %175, %173 ]
-  %175 = add nuw nsw i64 %174, 1
-  %176 = shl i64 %174, 3
-  %177 = load i64, ptr %172, align 8
-  %178 = add i64 %177, %176
-  %179 = inttoptr i64 %178 to ptr
-  store i64 0, ptr %179, align 8
-  %180 = icmp eq i64 %175, %168
-  br i1 %180, label %486, label %173
-181:
+  %169 = add i64 %105, 400
+  %170 = inttoptr i64 %169 to ptr
+  %171 = load i64, ptr %170, align 8
+  %172 = add nuw i64 %171, 3
+  %173 = lshr i64 %172, 2
+  %174 = icmp slt i64 %171, 1
+  %175 = icmp eq i64 %173, 0
+  %176 = select i1 %174, i1 true, i1 %175
+  br i1 %176, label %545, label %177
+177:
+  %178 = phi i64 [ %180, %177 ], [ %173, %151 ]
+  %179 = phi i64 [ %181, %177 ], [ 0, %151 ]
+  %180 = add nsw i64 %178, -1
+  %181 = add nuw i64 %179, 4
+  %182 = shl nsw i64 %179, 3
+  %183 = add nsw i64 %182, %168
+  %184 = inttoptr i64 %183 to ptr
+  store <4 x i64> zeroinitializer, ptr %184, align 8
+  %185 = icmp samesign ugt i64 %178, 1
+  br i1 %185, label %177, label %545
+186:
   store i64 0, ptr %90, align 8
-  %182 = load i64, ptr %92, align 8
-  store i64 %182, ptr %95, align 8
-  %183 = load i64, ptr %7, align 8
-  %184 = add i64 %183, 168
-  %185 = inttoptr i64 %184 to ptr
-  %186 = load i64, ptr %185, align 8
-  %187 = sub nsw i64 %97, %186
-  store i64 %187, ptr %104, align 8
+  %187 = load i64, ptr %92, align 8
+  store i64 %187, ptr %95, align 8
   %188 = load i64, ptr %7, align 8
-  %189 = load i64, ptr %86, align 8
-  %190 = load i64, ptr %108, align 8
-  %191 = icmp eq i64 %189, 0
-  br i1 %191, label %192, label %204
-192:
-  %193 = add i64 %1, 184
-  %194 = inttoptr i64 %193 to ptr
-  %195 = load i64, ptr %194, align 8
-  %196 = add i64 %1, 56
-  %197 = inttoptr i64 %196 to ptr
-  store i64 %190, ptr %197, align 8
-  %198 = add i64 %1, 64
+  %189 = add i64 %188, 168
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = sub nsw i64 %97, %191
+  store i64 %192, ptr %104, align 8
+  %193 = load i64, ptr %7, align 8
+  %194 = load i64, ptr %86, align 8
+  %195 = load i64, ptr %108, align 8
+  %196 = icmp eq i64 %194, 0
+  br i1 %196, label %197, label %209
+197:
+  %198 = add i64 %1, 184
   %199 = inttoptr i64 %198 to ptr
-  store i64 %195, ptr %199, align 8
-  %200 = add i64 %188, 344
-  %201 = inttoptr i64 %200 to ptr
-  %202 = load i64, ptr %201, align 8
-  %203 = icmp eq i64 %202, 0
-  br i1 %203, label %232, label %213
-204:
-  %205 = add i64 %1, 56
+  %200 = load i64, ptr %199, align 8
+  %201 = add i64 %1, 56
+  %202 = inttoptr i64 %201 to ptr
+  store i64 %195, ptr %202, align 8
+  %203 = add i64 %1, 64
+  %204 = inttoptr i64 %203 to ptr
+  store i64 %200, ptr %204, align 8
+  %205 = add i64 %193, 344
   %206 = inttoptr i64 %205 to ptr
-  store i64 %189, ptr %206, align 8
-  %207 = add i64 %1, 64
-  %208 = inttoptr i64 %207 to ptr
-  store i64 %190, ptr %208, align 8
-  %209 = add i64 %188, 344
-  %210 = inttoptr i64 %209 to ptr
-  %211 = load i64, ptr %210, align 8
-  %212 = icmp eq i64 %211, 0
-  br i1 %212, label %232, label %218
-213:
-  %214 = add i64 %188, 320
+  %207 = load i64, ptr %206, align 8
+  %208 = icmp eq i64 %207, 0
+  br i1 %208, label %237, label %218
+209:
+  %210 = add i64 %1, 56
+  %211 = inttoptr i64 %210 to ptr
+  store i64 %194, ptr %211, align 8
+  %212 = add i64 %1, 64
+  %213 = inttoptr i64 %212 to ptr
+  store i64 %195, ptr %213, align 8
+  %214 = add i64 %193, 344
   %215 = inttoptr i64 %214 to ptr
   %216 = load i64, ptr %215, align 8
-  %217 = shl i64 %216, 2
-  br label %227
+  %217 = icmp eq i64 %216, 0
+  br i1 %217, label %237, label %223
 218:
-  %219 = add i64 %188, 320
+  %219 = add i64 %193, 320
   %220 = inttoptr i64 %219 to ptr
   %221 = load i64, ptr %220, align 8
   %222 = shl i64 %221, 2
-  %223 = add i64 %222, %189
-  %224 = inttoptr i64 %223 to ptr
-  %225 = load i32, ptr %224, align 4
-  %226 = add i32 %225, 2
-  br label %227
-227:
-  %228 = phi i64 [ %217, %213 ], [ %222, %218 ]
-  %229 = phi i32 [ 3, %213 ], [ %226, %218 ]
-  %230 = add i64 %228, %190
-  %231 = inttoptr i64 %230 to ptr
-  store i32 %229, ptr %231, align 4
+  br label %232
+223:
+  %224 = add i64 %193, 320
+  %225 = inttoptr i64 %224 to ptr
+  %226 = load i64, ptr %225, align 8
+  %227 = shl i64 %226, 2
+  %228 = add i64 %227, %194
+  %229 = inttoptr i64 %228 to ptr
+  %230 = load i32, ptr %229, align 4
+  %231 = add i32 %230, 2
   br label %232
 232:
-  store i64 1, ptr %153, align 8
-  store i64 0, ptr %155, align 8
-  store i64 0, ptr %157, align 8
-  store i64 0, ptr %159, align 8
-  store i64 0, ptr %161, align 8
-  store i64 0, ptr %163, align 8
-  store i64 0, ptr %165, align 8
-  %233 = add i64 %188, 400
-  %234 = inttoptr i64 %233 to ptr
-  %235 = load i64, ptr %234, align 8
-  %236 = icmp slt i64 %235, 1
-  br i1 %236, label %501, label %237
+  %233 = phi i64 [ %222, %218 ], [ %227, %223 ]
+  %234 = phi i32 [ 3, %218 ], [ %231, %223 ]
+  %235 = add i64 %233, %195
+  %236 = inttoptr i64 %235 to ptr
+  store i32 %234, ptr %236, align 4
+  br label %237
 237:
-  %238 = add i64 %1, 264
-  %239 = inttoptr i64 %238 to ptr
-  br label %240
-240:
-  %241 = phi i64 [ 0, %237 ], [ %242, %240 ]
-  %242 = add nuw nsw i64 %241, 1
-  %243 = shl i64 %241, 3
-  %244 = load i64, ptr %239, align 8
-  %245 = add i64 %244, %243
-  %246 = inttoptr i64 %245 to ptr
-  store i64 0, ptr %246, align 8
-  %247 = icmp eq i64 %242, %235
-  br i1 %247, label %501, label %240
-248:
-  %249 = add i64 %1, 280
-  %250 = inttoptr i64 %249 to ptr
-  %251 = load i64, ptr %250, align 8
-  %252 = icmp eq i64 %251, 0
-  br i1 %252, label %397, label %253
-253:
-  store i64 0, ptr %250, align 8
-  %254 = add i64 %8, 336
-  %255 = inttoptr i64 %254 to ptr
-  %256 = load i64, ptr %255, align 8
-  %257 = icmp eq i64 %256, 0
-  br i1 %257, label %397, label %258
-258:
-  %259 = load i64, ptr %90, align 8
-  %260 = icmp eq i64 %259, 0
-  br i1 %260, label %261, label %397
-261:
-  %262 = load i64, ptr %157, align 8
-  %263 = tail call i64 @llvm.smin.i64(i64 %4, i64 %262)
-  %264 = load i64, ptr %7, align 8
-  %265 = add i64 %264, 336
-  %266 = inttoptr i64 %265 to ptr
-  %267 = load i64, ptr %266, align 8
-  %268 = add i64 %264, 328
-  %269 = inttoptr i64 %268 to ptr
-  %270 = load i64, ptr %269, align 8
-  %271 = add i64 %270, %267
-  %272 = shl i64 %271, 3
-  %273 = load i64, ptr %95, align 8
-  %274 = add nuw i64 %263, 31
-  %275 = lshr i64 %274, 5
-  %276 = icmp slt i64 %263, 1
-  %277 = icmp eq i64 %275, 0
-  %278 = select i1 %276, i1 true, i1 %277
-  br i1 %278, label %397, label %279
-279:
-  %280 = shl nsw i64 %267, 3
-  %281 = add i64 %280, %3
-  %282 = add i64 %264, 368
-  %283 = inttoptr i64 %282 to ptr
-  %284 = add i64 %264, 312
-  %285 = inttoptr i64 %284 to ptr
-  %286 = add i64 %264, 360
-  %287 = inttoptr i64 %286 to ptr
-  %288 = add i64 %264, 352
-  %289 = inttoptr i64 %288 to ptr
-  %290 = add i64 %264, 320
-  %291 = inttoptr i64 %290 to ptr
-  %292 = add i64 %1, 184
-  %293 = inttoptr i64 %292 to ptr
-  %294 = add i64 %1, 56
-  %295 = inttoptr i64 %294 to ptr
-  %296 = add i64 %1, 64
-  %297 = inttoptr i64 %296 to ptr
-  br label %362
-298:
-  %299 = load i64, ptr %285, align 8
-  %300 = load i64, ptr %287, align 8
-  %301 = or i64 %300, %299
-  %302 = load i64, ptr %289, align 8
-  %303 = inttoptr i64 %302 to ptr
-  %304 = tail call i64 %303(i64 %1, i64 %370, i64 %272, i64 %368, i64 %301)
-  %305 = load i64, ptr %291, align 8
-  %306 = shl i64 %305, 2
-  %307 = add i64 %306, 8
-  br label %308
-308:
-  %309 = phi i64 [ %307, %298 ], [ %272, %362 ]
-  %310 = phi i64 [ %304, %298 ], [ %370, %362 ]
-  %311 = icmp slt i64 %367, 1
-  br i1 %311, label %360, label %373
-312:
-  %313 = add i64 %383, 432
-  %314 = inttoptr i64 %313 to ptr
-  %315 = load i64, ptr %314, align 8
-  %316 = icmp slt i64 %315, 1
-  br i1 %316, label %395, label %335
-317:
-  %318 = load i64, ptr %293, align 8
-  store i64 %379, ptr %295, align 8
-  store i64 %318, ptr %297, align 8
-  %319 = load i64, ptr %95, align 8
-  %320 = add i64 %383, 312
-  %321 = inttoptr i64 %320 to ptr
-  %322 = load i64, ptr %321, align 8
-  %323 = load i64, ptr %492, align 8
-  %324 = inttoptr i64 %323 to ptr
-  %325 = tail call i64 %324(i64 %1, i64 %322)
-  %326 = load i64, ptr %90, align 8
-  %327 = icmp eq i64 %326, 0
-  br i1 %327, label %328, label %334
-328:
-  %329 = load i64, ptr %95, align 8
-  %330 = sub nsw i64 %329, %319
-  %331 = freeze i64 %330
-  %332 = ashr i64 %331, 2
-  %333 = icmp slt i64 %332, 1
-  br i1 %333, label %334, label %350
-334:
-  store i64 %319, ptr %95, align 8
-  br label %395
-335:
-  %336 = phi i64 [ %337, %335 ], [ 0, %312 ]
-  %337 = add nuw nsw i64 %336, 1
-  %338 = shl i64 %336, 3
-  %339 = add i64 %338, %393
-  %340 = inttoptr i64 %339 to ptr
-  %341 = load i64, ptr %340, align 8
-  %342 = shl i64 %341, 2
-  %343 = add i64 %342, %379
-  %344 = inttoptr i64 %343 to ptr
-  %345 = load i32, ptr %344, align 4
-  %346 = shl i64 %336, 2
-  %347 = add i64 %346, %382
-  %348 = inttoptr i64 %347 to ptr
-  store i32 %345, ptr %348, align 4
-  %349 = icmp eq i64 %315, %337
-  br i1 %349, label %395, label %335
-350:
-  %351 = phi i64 [ %352, %350 ], [ 0, %328 ]
-  %352 = add nuw nsw i64 %351, 1
-  %353 = shl i64 %351, 2
-  %354 = add i64 %353, %319
-  %355 = inttoptr i64 %354 to ptr
-  %356 = load i32, ptr %355, align 4
-  %357 = add i64 %353, %382
-  %358 = inttoptr i64 %357 to ptr
-  store i32 %356, ptr %358, align 4
-  %359 = icmp eq i64 %352, %332
-  br i1 %359, label %334, label %350
-360:
-  store i64 %273, ptr %95, align 8
-  %361 = icmp sgt i64 %363, 1
-  br i1 %361, label %362, label %397
-362:
-  %363 = phi i64 [ %275, %279 ], [ %365, %360 ]
-  %364 = phi i64 [ 0, %279 ], [ %366, %360 ]
-  %365 = add nsw i64 %363, -1
-  %366 = add nuw i64 %364, 32
-  %367 = sub nsw i64 %263, %364
-  %368 = tail call i64 @llvm.smin.i64(i64 %367, i64 32)
-  %369 = mul nsw i64 %364, %272
-  %370 = add i64 %281, %369
-  %371 = load i64, ptr %283, align 8
-  %372 = icmp eq i64 %371, 0
-  br i1 %372, label %308, label %298
-373:
-  %374 = phi i64 [ %376, %395 ], [ %368, %308 ]
-  %375 = phi i64 [ %377, %395 ], [ 0, %308 ]
-  %376 = add nsw i64 %374, -1
-  %377 = add nuw nsw i64 %375, 1
-  %378 = mul nsw i64 %375, %309
-  %379 = add nsw i64 %378, %310
-  %380 = add nuw nsw i64 %375, %364
-  %381 = mul nsw i64 %380, %272
-  %382 = add nsw i64 %381, %3
-  %383 = load i64, ptr %7, align 8
-  %384 = add i64 %383, 336
-  %385 = inttoptr i64 %384 to ptr
-  %386 = load i64, ptr %385, align 8
-  %387 = shl i64 %386, 3
-  %388 = add i64 %382, -8
-  %389 = add i64 %388, %387
-  %390 = inttoptr i64 %389 to ptr
-  store i64 0, ptr %390, align 8
-  %391 = add i64 %383, 424
-  %392 = inttoptr i64 %391 to ptr
-  %393 = load i64, ptr %392, align 8
-  %394 = icmp eq i64 %393, 0
-  br i1 %394, label %317, label %312
-395:
-  %396 = icmp samesign ugt i64 %374, 1
-  br i1 %396, label %373, label %360
-397:
-  %398 = load i64, ptr %90, align 8
-  %399 = icmp ne i64 %398, 0
-  %400 = and i64 %398, 4
-  %401 = icmp eq i64 %400, 0
-  %402 = and i1 %399, %401
-  br i1 %402, label %405, label %403
-403:
-  %404 = phi i8 [ %524, %515 ], [ 1, %397 ], [ 0, %405 ]
-  store i8 %404, ptr %0, align 1
-  ret void
-405:
-  %406 = add i64 %8, 64
-  %407 = inttoptr i64 %406 to ptr
-  %408 = load i64, ptr %407, align 8
-  %409 = icmp eq i64 %408, 0
-  br i1 %409, label %410, label %403
-410:
-  store i64 0, ptr %90, align 8
-  %411 = load i64, ptr %92, align 8
-  store i64 %411, ptr %95, align 8
-  %412 = load i64, ptr %7, align 8
-  %413 = add i64 %412, 168
-  %414 = inttoptr i64 %413 to ptr
-  %415 = load i64, ptr %414, align 8
-  %416 = sub nsw i64 %97, %415
-  store i64 %416, ptr %104, align 8
-  %417 = load i64, ptr %7, align 8
-  %418 = load i64, ptr %86, align 8
-  %419 = load i64, ptr %108, align 8
-  %420 = icmp eq i64 %418, 0
-  br i1 %420, label %421, label %433
-421:
-  %422 = add i64 %1, 184
-  %423 = inttoptr i64 %422 to ptr
-  %424 = load i64, ptr %423, align 8
-  %425 = add i64 %1, 56
-  %426 = inttoptr i64 %425 to ptr
-  store i64 %419, ptr %426, align 8
-  %427 = add i64 %1, 64
-  %428 = inttoptr i64 %427 to ptr
-  store i64 %424, ptr %428, align 8
-  %429 = add i64 %417, 344
-  %430 = inttoptr i64 %429 to ptr
-  %431 = load i64, ptr %430, align 8
-  %432 = icmp eq i64 %431, 0
-  br i1 %432, label %461, label %442
-433:
-  %434 = add i64 %1, 56
-  %435 = inttoptr i64 %434 to ptr
-  store i64 %418, ptr %435, align 8
-  %436 = add i64 %1, 64
-  %437 = inttoptr i64 %436 to ptr
-  store i64 %419, ptr %437, align 8
-  %438 = add i64 %417, 344
-  %439 = inttoptr i64 %438 to ptr
-  %440 = load i64, ptr %439, align 8
-  %441 = icmp eq i64 %440, 0
-  br i1 %441, label %461, label %447
-442:
-  %443 = add i64 %417, 320
-  %444 = inttoptr i64 %443 to ptr
-  %445 = load i64, ptr %444, align 8
-  %446 = shl i64 %445, 2
-  br label %456
-447:
-  %448 = add i64 %417, 320
-  %449 = inttoptr i64 %448 to ptr
-  %450 = load i64, ptr %449, align 8
-  %451 = shl i64 %450, 2
-  %452 = add i64 %451, %418
-  %453 = inttoptr i64 %452 to ptr
-  %454 = load i32, ptr %453, align 4
-  %455 = add i32 %454, 2
-  br label %456
-456:
-  %457 = phi i64 [ %446, %442 ], [ %451, %447 ]
-  %458 = phi i32 [ 3, %442 ], [ %455, %447 ]
-  %459 = add i64 %457, %419
-  %460 = inttoptr i64 %459 to ptr
-  store i32 %458, ptr %460, align 4
-  br label %461
-461:
   store i64 1, ptr %153, align 8
   store i64 0, ptr %155, align 8
   store i64 0, ptr %157, align 8
@@ -2132,87 +2300,432 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 0, ptr %161, align 8
   store i64 0, ptr %163, align 8
   store i64 0, ptr %165, align 8
-  %462 = add i64 %417, 400
+  %238 = load i64, ptr %167, align 8
+  %239 = add i64 %193, 400
+  %240 = inttoptr i64 %239 to ptr
+  %241 = load i64, ptr %240, align 8
+  %242 = add nuw i64 %241, 3
+  %243 = lshr i64 %242, 2
+  %244 = icmp slt i64 %241, 1
+  %245 = icmp eq i64 %243, 0
+  %246 = select i1 %244, i1 true, i1 %245
+  br i1 %246, label %560, label %247
+247:
+  %248 = phi i64 [ %250, %247 ], [ %243, %237 ]
+  %249 = phi i64 [ %251, %247 ], [ 0, %237 ]
+  %250 = add nsw i64 %248, -1
+  %251 = add nuw i64 %249, 4
+  %252 = shl nsw i64 %249, 3
+  %253 = add nsw i64 %252, %238
+  %254 = inttoptr i64 %253 to ptr
+  store <4 x i64> zeroinitializer, ptr %254, align 8
+  %255 = icmp samesign ugt i64 %248, 1
+  br i1 %255, label %247, label %560
+256:
+  %257 = add i64 %1, 280
+  %258 = inttoptr i64 %257 to ptr
+  %259 = load i64, ptr %258, align 8
+  %260 = icmp eq i64 %259, 0
+  br i1 %260, label %453, label %261
+261:
+  store i64 0, ptr %258, align 8
+  %262 = add i64 %8, 336
+  %263 = inttoptr i64 %262 to ptr
+  %264 = load i64, ptr %263, align 8
+  %265 = icmp eq i64 %264, 0
+  br i1 %265, label %453, label %266
+266:
+  %267 = load i64, ptr %90, align 8
+  %268 = icmp eq i64 %267, 0
+  br i1 %268, label %269, label %453
+269:
+  %270 = load i64, ptr %157, align 8
+  %271 = tail call i64 @llvm.smin.i64(i64 %4, i64 %270)
+  %272 = load i64, ptr %7, align 8
+  %273 = add i64 %272, 336
+  %274 = inttoptr i64 %273 to ptr
+  %275 = load i64, ptr %274, align 8
+  %276 = add i64 %272, 328
+  %277 = inttoptr i64 %276 to ptr
+  %278 = load i64, ptr %277, align 8
+  %279 = add i64 %278, %275
+  %280 = shl i64 %279, 3
+  %281 = load i64, ptr %95, align 8
+  %282 = add nuw i64 %271, 31
+  %283 = lshr i64 %282, 5
+  %284 = icmp slt i64 %271, 1
+  %285 = icmp eq i64 %283, 0
+  %286 = select i1 %284, i1 true, i1 %285
+  br i1 %286, label %453, label %287
+287:
+  %288 = shl nsw i64 %275, 3
+  %289 = add i64 %288, %3
+  %290 = add i64 %272, 368
+  %291 = inttoptr i64 %290 to ptr
+  %292 = add i64 %272, 312
+  %293 = inttoptr i64 %292 to ptr
+  %294 = add i64 %272, 360
+  %295 = inttoptr i64 %294 to ptr
+  %296 = add i64 %272, 352
+  %297 = inttoptr i64 %296 to ptr
+  %298 = add i64 %272, 320
+  %299 = inttoptr i64 %298 to ptr
+  %300 = add i64 %1, 184
+  %301 = inttoptr i64 %300 to ptr
+  %302 = add i64 %1, 56
+  %303 = inttoptr i64 %302 to ptr
+  %304 = add i64 %1, 64
+  %305 = inttoptr i64 %304 to ptr
+  br label %418
+306:
+  %307 = load i64, ptr %293, align 8
+  %308 = load i64, ptr %295, align 8
+  %309 = or i64 %308, %307
+  %310 = load i64, ptr %297, align 8
+  %311 = inttoptr i64 %310 to ptr
+  %312 = tail call i64 %311(i64 %1, i64 %426, i64 %280, i64 %424, i64 %309)
+  %313 = load i64, ptr %299, align 8
+  %314 = shl i64 %313, 2
+  %315 = add i64 %314, 8
+  br label %316
+316:
+  %317 = phi i64 [ %315, %306 ], [ %280, %418 ]
+  %318 = phi i64 [ %312, %306 ], [ %426, %418 ]
+  %319 = icmp slt i64 %423, 1
+  br i1 %319, label %416, label %429
+320:
+  %321 = add i64 %439, 312
+  %322 = inttoptr i64 %321 to ptr
+  %323 = load i64, ptr %322, align 8
+  %324 = icmp eq i64 %323, 0
+  %325 = add i64 %439, 432
+  %326 = inttoptr i64 %325 to ptr
+  br i1 %324, label %327, label %365
+327:
+  %328 = load i64, ptr %326, align 8
+  %329 = ashr i64 %328, 1
+  %330 = icmp slt i64 %329, 4
+  br i1 %330, label %342, label %331
+331:
+  %332 = phi i64 [ %340, %331 ], [ 4, %327 ]
+  %333 = phi i64 [ %332, %331 ], [ 0, %327 ]
+  %334 = shl nsw i64 %333, 3
+  %335 = add nsw i64 %334, %435
+  %336 = add nsw i64 %334, %438
+  %337 = inttoptr i64 %335 to ptr
+  %338 = load <4 x i64>, ptr %337, align 8
+  %339 = inttoptr i64 %336 to ptr
+  store <4 x i64> %338, ptr %339, align 8
+  %340 = add nuw nsw i64 %332, 4
+  %341 = icmp sgt i64 %340, %329
+  br i1 %341, label %342, label %331
+342:
+  %343 = phi i64 [ 0, %327 ], [ %332, %331 ]
+  %344 = and i64 %328, 4
+  %345 = icmp eq i64 %344, 0
+  br i1 %345, label %354, label %346
+346:
+  %347 = shl nsw i64 %343, 3
+  %348 = add nsw i64 %347, %435
+  %349 = add nsw i64 %347, %438
+  %350 = inttoptr i64 %348 to ptr
+  %351 = load <2 x i64>, ptr %350, align 8
+  %352 = inttoptr i64 %349 to ptr
+  store <2 x i64> %351, ptr %352, align 8
+  %353 = or disjoint i64 %343, 2
+  br label %354
+354:
+  %355 = phi i64 [ %353, %346 ], [ %343, %342 ]
+  %356 = and i64 %328, 2
+  %357 = icmp eq i64 %356, 0
+  br i1 %357, label %365, label %358
+358:
+  %359 = shl i64 %355, 3
+  %360 = add i64 %359, %435
+  %361 = inttoptr i64 %360 to ptr
+  %362 = load i64, ptr %361, align 8
+  %363 = add i64 %359, %438
+  %364 = inttoptr i64 %363 to ptr
+  store i64 %362, ptr %364, align 8
+  br label %365
+365:
+  %366 = phi i64 [ %329, %354 ], [ %329, %358 ], [ 0, %320 ]
+  %367 = shl nsw i64 %366, 1
+  %368 = load i64, ptr %326, align 8
+  %369 = sub i64 %368, %367
+  %370 = icmp slt i64 %369, 1
+  br i1 %370, label %451, label %389
+371:
+  %372 = load i64, ptr %301, align 8
+  store i64 %435, ptr %303, align 8
+  store i64 %372, ptr %305, align 8
+  %373 = load i64, ptr %95, align 8
+  %374 = add i64 %439, 312
+  %375 = inttoptr i64 %374 to ptr
+  %376 = load i64, ptr %375, align 8
+  %377 = load i64, ptr %551, align 8
+  %378 = inttoptr i64 %377 to ptr
+  %379 = tail call i64 %378(i64 %1, i64 %376)
+  %380 = load i64, ptr %90, align 8
+  %381 = icmp eq i64 %380, 0
+  br i1 %381, label %382, label %388
+382:
+  %383 = load i64, ptr %95, align 8
+  %384 = sub nsw i64 %383, %373
+  %385 = freeze i64 %384
+  %386 = ashr i64 %385, 2
+  %387 = icmp slt i64 %386, 1
+  br i1 %387, label %388, label %406
+388:
+  store i64 %373, ptr %95, align 8
+  br label %451
+389:
+  %390 = phi i64 [ %393, %389 ], [ %367, %365 ]
+  %391 = phi i64 [ %392, %389 ], [ %369, %365 ]
+  %392 = add nsw i64 %391, -1
+  %393 = add i64 %390, 1
+  %394 = shl i64 %390, 3
+  %395 = add i64 %394, %449
+  %396 = inttoptr i64 %395 to ptr
+  %397 = load i64, ptr %396, align 8
+  %398 = shl i64 %397, 2
+  %399 = add i64 %398, %435
+  %400 = inttoptr i64 %399 to ptr
+  %401 = load i32, ptr %400, align 4
+  %402 = shl i64 %390, 2
+  %403 = add i64 %402, %438
+  %404 = inttoptr i64 %403 to ptr
+  store i32 %401, ptr %404, align 4
+  %405 = icmp samesign ugt i64 %391, 1
+  br i1 %405, label %389, label %451
+406:
+  %407 = phi i64 [ %408, %406 ], [ 0, %382 ]
+  %408 = add nuw nsw i64 %407, 1
+  %409 = shl i64 %407, 2
+  %410 = add i64 %409, %373
+  %411 = inttoptr i64 %410 to ptr
+  %412 = load i32, ptr %411, align 4
+  %413 = add i64 %409, %438
+  %414 = inttoptr i64 %413 to ptr
+  store i32 %412, ptr %414, align 4
+  %415 = icmp eq i64 %408, %386
+  br i1 %415, label %388, label %406
+416:
+  store i64 %281, ptr %95, align 8
+  %417 = icmp sgt i64 %419, 1
+  br i1 %417, label %418, label %453
+418:
+  %419 = phi i64 [ %283, %287 ], [ %421, %416 ]
+  %420 = phi i64 [ 0, %287 ], [ %422, %416 ]
+  %421 = add nsw i64 %419, -1
+  %422 = add nuw i64 %420, 32
+  %423 = sub nsw i64 %271, %420
+  %424 = tail call i64 @llvm.smin.i64(i64 %423, i64 32)
+  %425 = mul nsw i64 %420, %280
+  %426 = add i64 %289, %425
+  %427 = load i64, ptr %291, align 8
+  %428 = icmp eq i64 %427, 0
+  br i1 %428, label %316, label %306
+429:
+  %430 = phi i64 [ %432, %451 ], [ %424, %316 ]
+  %431 = phi i64 [ %433, %451 ], [ 0, %316 ]
+  %432 = add nsw i64 %430, -1
+  %433 = add nuw nsw i64 %431, 1
+  %434 = mul nsw i64 %431, %317
+  %435 = add nsw i64 %434, %318
+  %436 = add nuw nsw i64 %431, %420
+  %437 = mul nsw i64 %436, %280
+  %438 = add nsw i64 %437, %3
+  %439 = load i64, ptr %7, align 8
+  %440 = add i64 %439, 336
+  %441 = inttoptr i64 %440 to ptr
+  %442 = load i64, ptr %441, align 8
+  %443 = shl i64 %442, 3
+  %444 = add i64 %438, -8
+  %445 = add i64 %444, %443
+  %446 = inttoptr i64 %445 to ptr
+  store i64 0, ptr %446, align 8
+  %447 = add i64 %439, 424
+  %448 = inttoptr i64 %447 to ptr
+  %449 = load i64, ptr %448, align 8
+  %450 = icmp eq i64 %449, 0
+  br i1 %450, label %371, label %320
+451:
+  %452 = icmp samesign ugt i64 %430, 1
+  br i1 %452, label %429, label %416
+453:
+  %454 = load i64, ptr %90, align 8
+  %455 = icmp ne i64 %454, 0
+  %456 = and i64 %454, 4
+  %457 = icmp eq i64 %456, 0
+  %458 = and i1 %455, %457
+  br i1 %458, label %461, label %459
+459:
+  %460 = phi i8 [ %583, %574 ], [ 1, %453 ], [ 0, %461 ]
+  store i8 %460, ptr %0, align 1
+  ret void
+461:
+  %462 = add i64 %8, 64
   %463 = inttoptr i64 %462 to ptr
   %464 = load i64, ptr %463, align 8
-  %465 = icmp slt i64 %464, 1
-  br i1 %465, label %515, label %466
+  %465 = icmp eq i64 %464, 0
+  br i1 %465, label %466, label %459
 466:
-  %467 = add i64 %1, 264
-  %468 = inttoptr i64 %467 to ptr
-  br label %469
-469:
-  %470 = phi i64 [ 0, %466 ], [ %471, %469 ]
-  %471 = add nuw nsw i64 %470, 1
-  %472 = shl i64 %470, 3
-  %473 = load i64, ptr %468, align 8
-  %474 = add i64 %473, %472
-  %475 = inttoptr i64 %474 to ptr
-  store i64 0, ptr %475, align 8
-  %476 = icmp eq i64 %471, %464
-  br i1 %476, label %515, label %469
+  store i64 0, ptr %90, align 8
+  %467 = load i64, ptr %92, align 8
+  store i64 %467, ptr %95, align 8
+  %468 = load i64, ptr %7, align 8
+  %469 = add i64 %468, 168
+  %470 = inttoptr i64 %469 to ptr
+  %471 = load i64, ptr %470, align 8
+  %472 = sub nsw i64 %97, %471
+  store i64 %472, ptr %104, align 8
+  %473 = load i64, ptr %7, align 8
+  %474 = load i64, ptr %86, align 8
+  %475 = load i64, ptr %108, align 8
+  %476 = icmp eq i64 %474, 0
+  br i1 %476, label %477, label %489
 477:
-  %478 = add i64 %8, 448
+  %478 = add i64 %1, 184
   %479 = inttoptr i64 %478 to ptr
   %480 = load i64, ptr %479, align 8
-  %481 = add i64 %1, 280
+  %481 = add i64 %1, 56
   %482 = inttoptr i64 %481 to ptr
-  store i64 %480, ptr %482, align 8
-  %483 = add i64 %8, 440
+  store i64 %475, ptr %482, align 8
+  %483 = add i64 %1, 64
   %484 = inttoptr i64 %483 to ptr
-  %485 = load i64, ptr %484, align 8
+  store i64 %480, ptr %484, align 8
+  %485 = add i64 %473, 344
+  %486 = inttoptr i64 %485 to ptr
+  %487 = load i64, ptr %486, align 8
+  %488 = icmp eq i64 %487, 0
+  br i1 %488, label %517, label %498
+489:
+  %490 = add i64 %1, 56
+  %491 = inttoptr i64 %490 to ptr
+  store i64 %474, ptr %491, align 8
+  %492 = add i64 %1, 64
+  %493 = inttoptr i64 %492 to ptr
+  store i64 %475, ptr %493, align 8
+  %494 = add i64 %473, 344
+  %495 = inttoptr i64 %494 to ptr
+  %496 = load i64, ptr %495, align 8
+  %497 = icmp eq i64 %496, 0
+  br i1 %497, label %517, label %503
+498:
+  %499 = add i64 %473, 320
+  %500 = inttoptr i64 %499 to ptr
+  %501 = load i64, ptr %500, align 8
+  %502 = shl i64 %501, 2
+  br label %512
+503:
+  %504 = add i64 %473, 320
+  %505 = inttoptr i64 %504 to ptr
+  %506 = load i64, ptr %505, align 8
+  %507 = shl i64 %506, 2
+  %508 = add i64 %507, %474
+  %509 = inttoptr i64 %508 to ptr
+  %510 = load i32, ptr %509, align 4
+  %511 = add i32 %510, 2
+  br label %512
+512:
+  %513 = phi i64 [ %502, %498 ], [ %507, %503 ]
+  %514 = phi i32 [ 3, %498 ], [ %511, %503 ]
+  %515 = add i64 %513, %475
+  %516 = inttoptr i64 %515 to ptr
+  store i32 %514, ptr %516, align 4
+  br label %517
+517:
+  store i64 1, ptr %153, align 8
+  store i64 0, ptr %155, align 8
+  store i64 0, ptr %157, align 8
+  store i64 0, ptr %159, align 8
+  store i64 0, ptr %161, align 8
+  store i64 0, ptr %163, align 8
+  store i64 0, ptr %165, align 8
+  %518 = load i64, ptr %167, align 8
+  %519 = add i64 %473, 400
+  %520 = inttoptr i64 %519 to ptr
+  %521 = load i64, ptr %520, align 8
+  %522 = add nuw i64 %521, 3
+  %523 = lshr i64 %522, 2
+  %524 = icmp slt i64 %521, 1
+  %525 = icmp eq i64 %523, 0
+  %526 = select i1 %524, i1 true, i1 %525
+  br i1 %526, label %574, label %527
+527:
+  %528 = phi i64 [ %531, %527 ], [ 0, %517 ]
+  %529 = phi i64 [ %530, %527 ], [ %523, %517 ]
+  %530 = add nsw i64 %529, -1
+  %531 = add nuw i64 %528, 4
+  %532 = shl nsw i64 %528, 3
+  %533 = add nsw i64 %532, %518
+  %534 = inttoptr i64 %533 to ptr
+  store <4 x i64> zeroinitializer, ptr %534, align 8
+  %535 = icmp samesign ugt i64 %529, 1
+  br i1 %535, label %527, label %574
+536:
+  %537 = add i64 %8, 448
+  %538 = inttoptr i64 %537 to ptr
+  %539 = load i64, ptr %538, align 8
+  %540 = add i64 %1, 280
+  %541 = inttoptr i64 %540 to ptr
+  store i64 %539, ptr %541, align 8
+  %542 = add i64 %8, 440
+  %543 = inttoptr i64 %542 to ptr
+  %544 = load i64, ptr %543, align 8
   br label %83
-486:
-  %487 = select i1 %9, i64 256, i64 264
-  %488 = add i64 %8, %487
-  %489 = inttoptr i64 %488 to ptr
-  %490 = load i64, ptr %489, align 8
-  %491 = add i64 %1, 88
-  %492 = inttoptr i64 %491 to ptr
-  %493 = load i64, ptr %492, align 8
-  %494 = inttoptr i64 %493 to ptr
-  %495 = tail call i64 %494(i64 %1, i64 %490)
-  %496 = add i64 %1, 288
-  %497 = inttoptr i64 %496 to ptr
-  store i64 0, ptr %497, align 8
-  %498 = load i64, ptr %90, align 8
-  %499 = and i64 %498, 8
-  %500 = icmp eq i64 %499, 0
-  br i1 %500, label %248, label %181
-501:
-  %502 = add i64 %1, 384
-  %503 = inttoptr i64 %502 to ptr
-  %504 = load i64, ptr %503, align 8
-  %505 = load i64, ptr %7, align 8
-  %506 = add i64 %505, 224
-  %507 = inttoptr i64 %506 to ptr
-  %508 = load i64, ptr %507, align 8
-  store i64 %508, ptr %503, align 8
-  %509 = add i64 %8, 264
-  %510 = inttoptr i64 %509 to ptr
-  %511 = load i64, ptr %510, align 8
-  %512 = load i64, ptr %492, align 8
-  %513 = inttoptr i64 %512 to ptr
-  %514 = tail call i64 %513(i64 %1, i64 %511)
-  store i64 %504, ptr %503, align 8
-  br label %248
-515:
+545:
+  %546 = select i1 %9, i64 256, i64 264
+  %547 = add i64 %8, %546
+  %548 = inttoptr i64 %547 to ptr
+  %549 = load i64, ptr %548, align 8
+  %550 = add i64 %1, 88
+  %551 = inttoptr i64 %550 to ptr
+  %552 = load i64, ptr %551, align 8
+  %553 = inttoptr i64 %552 to ptr
+  %554 = tail call i64 %553(i64 %1, i64 %549)
+  %555 = add i64 %1, 288
+  %556 = inttoptr i64 %555 to ptr
+  store i64 0, ptr %556, align 8
+  %557 = load i64, ptr %90, align 8
+  %558 = and i64 %557, 8
+  %559 = icmp eq i64 %558, 0
+  br i1 %559, label %256, label %186
+560:
+  %561 = add i64 %1, 384
+  %562 = inttoptr i64 %561 to ptr
+  %563 = load i64, ptr %562, align 8
+  %564 = load i64, ptr %7, align 8
+  %565 = add i64 %564, 224
+  %566 = inttoptr i64 %565 to ptr
+  %567 = load i64, ptr %566, align 8
+  store i64 %567, ptr %562, align 8
+  %568 = add i64 %8, 264
+  %569 = inttoptr i64 %568 to ptr
+  %570 = load i64, ptr %569, align 8
+  %571 = load i64, ptr %551, align 8
+  %572 = inttoptr i64 %571 to ptr
+  %573 = tail call i64 %572(i64 %1, i64 %570)
+  store i64 %563, ptr %562, align 8
+  br label %256
+574:
   store i64 2, ptr %90, align 8
-  %516 = add i64 %8, 248
-  %517 = inttoptr i64 %516 to ptr
-  %518 = load i64, ptr %517, align 8
-  %519 = inttoptr i64 %518 to ptr
-  %520 = tail call i64 %519(i64 %1)
-  %521 = load i64, ptr %90, align 8
-  %522 = and i64 %521, 3
-  %523 = icmp eq i64 %522, 0
-  %524 = zext i1 %523 to i8
-  br label %403
+  %575 = add i64 %8, 248
+  %576 = inttoptr i64 %575 to ptr
+  %577 = load i64, ptr %576, align 8
+  %578 = inttoptr i64 %577 to ptr
+  %579 = tail call i64 %578(i64 %1)
+  %580 = load i64, ptr %90, align 8
+  %581 = and i64 %580, 3
+  %582 = icmp eq i64 %581, 0
+  %583 = zext i1 %582 to i8
+  br label %459
 }
 define i64 @list_steps(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i8, align 1
   store i8 0, ptr %5, align 1
-  call fastcc void @0(ptr %5, i64 %0, i64 %1, i64 %2, i64 %3)
+  call fastcc void @generate_0(ptr %5, i64 %0, i64 %1, i64 %2, i64 %3)
   %6 = load i8, ptr %5, align 1
   %7 = icmp eq i8 %6, 0
   br i1 %7, label %12, label %8
@@ -2249,19 +2762,19 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %25 = add nsw i64 %24, %18
   %26 = xor i64 %25, %0
   %27 = icmp slt i64 %26, 4096
-  br i1 %27, label %28, label %119
+  br i1 %27, label %28, label %150
 28:
   %29 = add i64 %14, 88
   %30 = inttoptr i64 %29 to ptr
   %31 = load i64, ptr %30, align 8
   %32 = icmp sgt i64 %31, 15
-  br i1 %32, label %33, label %119
+  br i1 %32, label %33, label %150
 33:
   %34 = add i64 %14, 320
   %35 = inttoptr i64 %34 to ptr
   %36 = load i64, ptr %35, align 8
   %37 = icmp slt i64 %36, 1
-  br i1 %37, label %119, label %38
+  br i1 %37, label %150, label %38
 38:
   %39 = phi i64 [ %40, %38 ], [ 0, %33 ]
   %40 = add nuw nsw i64 %39, 1
@@ -2281,10 +2794,10 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %53 = inttoptr i64 %52 to ptr
   tail call void @llvm.prefetch.p0(ptr %53, i32 0, i32 3, i32 1)
   %54 = icmp eq i64 %36, %40
-  br i1 %54, label %119, label %38
+  br i1 %54, label %150, label %38
 55:
   store i8 0, ptr %7, align 1
-  call fastcc void @0(ptr %7, i64 %10, i64 %0, i64 %1, i64 %2)
+  call fastcc void @generate_0(ptr %7, i64 %10, i64 %0, i64 %1, i64 %2)
   %56 = load i8, ptr %7, align 1
   %57 = icmp eq i8 %56, 0
   br i1 %57, label %58, label %66
@@ -2292,9 +2805,9 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %59 = add i64 %4, 24
   %60 = inttoptr i64 %59 to ptr
   store i64 1, ptr %60, align 8
-  %61 = load i64, ptr %121, align 8
+  %61 = load i64, ptr %152, align 8
   %62 = or i64 %61, 4
-  store i64 %62, ptr %121, align 8
+  store i64 %62, ptr %152, align 8
   %63 = lshr i64 %61, 2
   %64 = and i64 %63, 1
   %65 = xor i64 %64, 1
@@ -2304,15 +2817,15 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %68 = inttoptr i64 %67 to ptr
   %69 = load i64, ptr %68, align 8
   %70 = icmp sgt i64 %69, %2
-  br i1 %70, label %138, label %77
+  br i1 %70, label %161, label %77
 71:
-  %72 = phi i64 [ 8, %58 ], [ 24, %114 ]
-  %73 = phi i64 [ %65, %58 ], [ 1, %114 ]
-  %74 = phi i64 [ 0, %58 ], [ %69, %114 ]
+  %72 = phi i64 [ 8, %58 ], [ 24, %145 ]
+  %73 = phi i64 [ %65, %58 ], [ 1, %145 ]
+  %74 = phi i64 [ 0, %58 ], [ %69, %145 ]
   %75 = add i64 %72, %4
   %76 = inttoptr i64 %75 to ptr
   store i64 %73, ptr %76, align 8
-  br label %138
+  br label %161
 77:
   %78 = add i64 %10, 232
   %79 = inttoptr i64 %78 to ptr
@@ -2328,70 +2841,96 @@ define i64 @successors(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind 
   %88 = load i64, ptr %82, align 8
   %89 = add nsw i64 %88, %87
   store i64 %89, ptr %86, align 8
-  %90 = load i64, ptr %13, align 8
-  %91 = add i64 %90, 400
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i64, ptr %92, align 8
-  %94 = icmp slt i64 %93, 1
-  br i1 %94, label %98, label %95
-95:
-  %96 = add i64 %10, 264
-  %97 = inttoptr i64 %96 to ptr
-  br label %125
-98:
-  %99 = add i64 %10, 248
-  %100 = inttoptr i64 %99 to ptr
-  %101 = load i64, ptr %100, align 8
-  %102 = icmp eq i64 %101, 0
-  br i1 %102, label %111, label %103
+  %90 = add i64 %10, 264
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  %93 = load i64, ptr %13, align 8
+  %94 = add i64 %93, 400
+  %95 = inttoptr i64 %94 to ptr
+  %96 = load i64, ptr %95, align 8
+  %97 = icmp sgt i64 %96, 16
+  %98 = and i64 %96, 9223372036854775804
+  %99 = select i1 %97, i64 %98, i64 0
+  %100 = icmp eq i64 %99, 0
+  br i1 %100, label %103, label %101
+101:
+  %102 = lshr exact i64 %99, 2
+  br label %106
 103:
-  %104 = load i64, ptr %121, align 8
-  %105 = or i64 %104, 2
-  store i64 %105, ptr %121, align 8
-  %106 = and i64 %104, 2
-  %107 = icmp eq i64 %106, 0
-  br i1 %107, label %108, label %111
-108:
-  %109 = add i64 %4, 16
-  %110 = inttoptr i64 %109 to ptr
-  store i64 1, ptr %110, align 8
-  br label %111
-111:
-  %112 = load i64, ptr %79, align 8
-  %113 = icmp eq i64 %112, 0
-  br i1 %113, label %114, label %138
-114:
-  %115 = load i64, ptr %121, align 8
-  %116 = or i64 %115, 8
-  store i64 %116, ptr %121, align 8
-  %117 = and i64 %115, 8
-  %118 = icmp eq i64 %117, 0
-  br i1 %118, label %138, label %71
-119:
-  %120 = add i64 %10, 296
-  %121 = inttoptr i64 %120 to ptr
-  %122 = load i64, ptr %121, align 8
-  %123 = and i64 %122, 4
-  %124 = icmp eq i64 %123, 0
-  br i1 %124, label %55, label %58
-125:
-  %126 = phi i64 [ 0, %95 ], [ %127, %125 ]
-  %127 = add nuw nsw i64 %126, 1
-  %128 = shl i64 %126, 3
-  %129 = add i64 %128, %3
+  %104 = sub i64 %96, %99
+  %105 = icmp slt i64 %104, 1
+  br i1 %105, label %156, label %120
+106:
+  %107 = phi i64 [ %109, %106 ], [ %102, %101 ]
+  %108 = phi i64 [ %110, %106 ], [ 0, %101 ]
+  %109 = add nsw i64 %107, -1
+  %110 = add nuw nsw i64 %108, 4
+  %111 = shl nsw i64 %108, 3
+  %112 = add nsw i64 %111, %92
+  %113 = add nsw i64 %111, %3
+  %114 = inttoptr i64 %112 to ptr
+  %115 = load <4 x i64>, ptr %114, align 8
+  %116 = inttoptr i64 %113 to ptr
+  %117 = load <4 x i64>, ptr %116, align 8
+  %118 = add <4 x i64> %117, %115
+  store <4 x i64> %118, ptr %116, align 8
+  %119 = icmp samesign ugt i64 %107, 1
+  br i1 %119, label %106, label %103
+120:
+  %121 = phi i64 [ %123, %120 ], [ %104, %103 ]
+  %122 = phi i64 [ %124, %120 ], [ %99, %103 ]
+  %123 = add nsw i64 %121, -1
+  %124 = add nuw i64 %122, 1
+  %125 = shl i64 %122, 3
+  %126 = add i64 %125, %3
+  %127 = inttoptr i64 %126 to ptr
+  %128 = load i64, ptr %127, align 8
+  %129 = add i64 %125, %92
   %130 = inttoptr i64 %129 to ptr
   %131 = load i64, ptr %130, align 8
-  %132 = load i64, ptr %97, align 8
-  %133 = add i64 %132, %128
-  %134 = inttoptr i64 %133 to ptr
-  %135 = load i64, ptr %134, align 8
-  %136 = add nsw i64 %135, %131
-  store i64 %136, ptr %130, align 8
-  %137 = icmp eq i64 %127, %93
-  br i1 %137, label %98, label %125
-138:
-  %139 = phi i64 [ %69, %111 ], [ %69, %66 ], [ %69, %114 ], [ %74, %71 ]
-  ret i64 %139
+  %132 = add nsw i64 %131, %128
+  store i64 %132, ptr %127, align 8
+  %133 = icmp samesign ugt i64 %121, 1
+  br i1 %133, label %120, label %156
+134:
+  %135 = load i64, ptr %152, align 8
+  %136 = or i64 %135, 2
+  store i64 %136, ptr %152, align 8
+  %137 = and i64 %135, 2
+  %138 = icmp eq i64 %137, 0
+  br i1 %138, label %139, label %142
+139:
+  %140 = add i64 %4, 16
+  %141 = inttoptr i64 %140 to ptr
+  store i64 1, ptr %141, align 8
+  br label %142
+142:
+  %143 = load i64, ptr %79, align 8
+  %144 = icmp eq i64 %143, 0
+  br i1 %144, label %145, label %161
+145:
+  %146 = load i64, ptr %152, align 8
+  %147 = or i64 %146, 8
+  store i64 %147, ptr %152, align 8
+  %148 = and i64 %146, 8
+  %149 = icmp eq i64 %148, 0
+  br i1 %149, label %161, label %71
+150:
+  %151 = add i64 %10, 296
+  %152 = inttoptr i64 %151 to ptr
+  %153 = load i64, ptr %152, align 8
+  %154 = and i64 %153, 4
+  %155 = icmp eq i64 %154, 0
+  br i1 %155, label %55, label %58
+156:
+  %157 = add i64 %10, 248
+  %158 = inttoptr i64 %157 to ptr
+  %159 = load i64, ptr %158, align 8
+  %160 = icmp eq i64 %159, 0
+  br i1 %160, label %142, label %134
+161:
+  %162 = phi i64 [ %69, %142 ], [ %69, %66 ], [ %69, %145 ], [ %74, %71 ]
+  ret i64 %162
 }
 define i64 @screen(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %3, 8
@@ -2506,7 +3045,7 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %23 = inttoptr i64 %22 to ptr
   %24 = load i64, ptr %23, align 8
   %25 = icmp eq i64 %24, 0
-  br i1 %25, label %124, label %26
+  br i1 %25, label %172, label %26
 26:
   %27 = shl nsw i64 %24, 3
   %28 = load i64, ptr %9, align 8
@@ -2523,7 +3062,7 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %39 = inttoptr i64 %38 to ptr
   %40 = load i64, ptr %31, align 8
   %41 = icmp eq i64 %40, 0
-  br i1 %41, label %111, label %42
+  br i1 %41, label %159, label %42
 42:
   %43 = add i64 %21, 352
   %44 = inttoptr i64 %43 to ptr
@@ -2545,84 +3084,142 @@ define i64 @complete_row(i64 %0, i64 %1) nounwind {
   %60 = load i64, ptr %13, align 8
   %61 = add i64 %60, 336
   %62 = inttoptr i64 %61 to ptr
-  br label %111
+  br label %159
 63:
-  %64 = add i64 %113, 432
+  %64 = add i64 %161, 312
   %65 = inttoptr i64 %64 to ptr
   %66 = load i64, ptr %65, align 8
-  %67 = icmp slt i64 %66, 1
-  br i1 %67, label %110, label %85
-68:
-  %69 = load i64, ptr %33, align 8
-  store i64 %114, ptr %35, align 8
-  store i64 %69, ptr %37, align 8
-  %70 = load i64, ptr %9, align 8
-  %71 = add i64 %113, 312
-  %72 = inttoptr i64 %71 to ptr
-  %73 = load i64, ptr %72, align 8
-  %74 = load i64, ptr %39, align 8
-  %75 = inttoptr i64 %74 to ptr
-  %76 = tail call i64 %75(i64 %0, i64 %73)
-  %77 = load i64, ptr %4, align 8
-  %78 = icmp eq i64 %77, 0
-  br i1 %78, label %79, label %110
-79:
-  %80 = load i64, ptr %9, align 8
-  %81 = sub nsw i64 %80, %70
-  %82 = freeze i64 %81
-  %83 = ashr i64 %82, 2
-  %84 = icmp slt i64 %83, 1
-  br i1 %84, label %110, label %100
+  %67 = icmp eq i64 %66, 0
+  %68 = add i64 %161, 432
+  %69 = inttoptr i64 %68 to ptr
+  br i1 %67, label %70, label %108
+70:
+  %71 = load i64, ptr %69, align 8
+  %72 = ashr i64 %71, 1
+  %73 = icmp slt i64 %72, 4
+  br i1 %73, label %85, label %74
+74:
+  %75 = phi i64 [ %83, %74 ], [ 4, %70 ]
+  %76 = phi i64 [ %75, %74 ], [ 0, %70 ]
+  %77 = shl nsw i64 %76, 3
+  %78 = add nsw i64 %77, %162
+  %79 = add nsw i64 %77, %1
+  %80 = inttoptr i64 %78 to ptr
+  %81 = load <4 x i64>, ptr %80, align 8
+  %82 = inttoptr i64 %79 to ptr
+  store <4 x i64> %81, ptr %82, align 8
+  %83 = add nuw nsw i64 %75, 4
+  %84 = icmp sgt i64 %83, %72
+  br i1 %84, label %85, label %74
 85:
-  %86 = phi i64 [ %87, %85 ], [ 0, %63 ]
-  %87 = add nuw nsw i64 %86, 1
-  %88 = shl i64 %86, 3
-  %89 = add i64 %88, %122
-  %90 = inttoptr i64 %89 to ptr
-  %91 = load i64, ptr %90, align 8
-  %92 = shl i64 %91, 2
-  %93 = add i64 %92, %114
-  %94 = inttoptr i64 %93 to ptr
-  %95 = load i32, ptr %94, align 4
-  %96 = shl i64 %86, 2
-  %97 = add i64 %96, %1
-  %98 = inttoptr i64 %97 to ptr
-  store i32 %95, ptr %98, align 4
-  %99 = icmp eq i64 %66, %87
-  br i1 %99, label %110, label %85
-100:
-  %101 = phi i64 [ %102, %100 ], [ 0, %79 ]
-  %102 = add nuw nsw i64 %101, 1
-  %103 = shl i64 %101, 2
-  %104 = add i64 %103, %70
-  %105 = inttoptr i64 %104 to ptr
-  %106 = load i32, ptr %105, align 4
-  %107 = add i64 %103, %1
-  %108 = inttoptr i64 %107 to ptr
-  store i32 %106, ptr %108, align 4
-  %109 = icmp eq i64 %102, %83
-  br i1 %109, label %110, label %100
-110:
-  store i64 %28, ptr %9, align 8
-  br label %124
-111:
-  %112 = phi ptr [ %62, %42 ], [ %23, %26 ]
-  %113 = phi i64 [ %60, %42 ], [ %21, %26 ]
-  %114 = phi i64 [ %59, %42 ], [ %29, %26 ]
-  %115 = load i64, ptr %112, align 8
-  %116 = shl i64 %115, 3
-  %117 = add i64 %1, -8
-  %118 = add i64 %117, %116
-  %119 = inttoptr i64 %118 to ptr
-  store i64 0, ptr %119, align 8
-  %120 = add i64 %113, 424
+  %86 = phi i64 [ 0, %70 ], [ %75, %74 ]
+  %87 = and i64 %71, 4
+  %88 = icmp eq i64 %87, 0
+  br i1 %88, label %97, label %89
+89:
+  %90 = shl nsw i64 %86, 3
+  %91 = add nsw i64 %90, %162
+  %92 = add nsw i64 %90, %1
+  %93 = inttoptr i64 %91 to ptr
+  %94 = load <2 x i64>, ptr %93, align 8
+  %95 = inttoptr i64 %92 to ptr
+  store <2 x i64> %94, ptr %95, align 8
+  %96 = or disjoint i64 %86, 2
+  br label %97
+97:
+  %98 = phi i64 [ %96, %89 ], [ %86, %85 ]
+  %99 = and i64 %71, 2
+  %100 = icmp eq i64 %99, 0
+  br i1 %100, label %108, label %101
+101:
+  %102 = shl i64 %98, 3
+  %103 = add i64 %102, %162
+  %104 = inttoptr i64 %103 to ptr
+  %105 = load i64, ptr %104, align 8
+  %106 = add i64 %102, %1
+  %107 = inttoptr i64 %106 to ptr
+  store i64 %105, ptr %107, align 8
+  br label %108
+108:
+  %109 = phi i64 [ %72, %97 ], [ %72, %101 ], [ 0, %63 ]
+  %110 = shl nsw i64 %109, 1
+  %111 = load i64, ptr %69, align 8
+  %112 = sub i64 %111, %110
+  %113 = icmp slt i64 %112, 1
+  br i1 %113, label %158, label %131
+114:
+  %115 = load i64, ptr %33, align 8
+  store i64 %162, ptr %35, align 8
+  store i64 %115, ptr %37, align 8
+  %116 = load i64, ptr %9, align 8
+  %117 = add i64 %161, 312
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load i64, ptr %118, align 8
+  %120 = load i64, ptr %39, align 8
   %121 = inttoptr i64 %120 to ptr
-  %122 = load i64, ptr %121, align 8
-  %123 = icmp eq i64 %122, 0
-  br i1 %123, label %68, label %63
-124:
-  %125 = load i64, ptr %4, align 8
-  ret i64 %125
+  %122 = tail call i64 %121(i64 %0, i64 %119)
+  %123 = load i64, ptr %4, align 8
+  %124 = icmp eq i64 %123, 0
+  br i1 %124, label %125, label %158
+125:
+  %126 = load i64, ptr %9, align 8
+  %127 = sub nsw i64 %126, %116
+  %128 = freeze i64 %127
+  %129 = ashr i64 %128, 2
+  %130 = icmp slt i64 %129, 1
+  br i1 %130, label %158, label %148
+131:
+  %132 = phi i64 [ %134, %131 ], [ %112, %108 ]
+  %133 = phi i64 [ %135, %131 ], [ %110, %108 ]
+  %134 = add nsw i64 %132, -1
+  %135 = add i64 %133, 1
+  %136 = shl i64 %133, 3
+  %137 = add i64 %136, %170
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i64, ptr %138, align 8
+  %140 = shl i64 %139, 2
+  %141 = add i64 %140, %162
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load i32, ptr %142, align 4
+  %144 = shl i64 %133, 2
+  %145 = add i64 %144, %1
+  %146 = inttoptr i64 %145 to ptr
+  store i32 %143, ptr %146, align 4
+  %147 = icmp samesign ugt i64 %132, 1
+  br i1 %147, label %131, label %158
+148:
+  %149 = phi i64 [ %150, %148 ], [ 0, %125 ]
+  %150 = add nuw nsw i64 %149, 1
+  %151 = shl i64 %149, 2
+  %152 = add i64 %151, %116
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load i32, ptr %153, align 4
+  %155 = add i64 %151, %1
+  %156 = inttoptr i64 %155 to ptr
+  store i32 %154, ptr %156, align 4
+  %157 = icmp eq i64 %150, %129
+  br i1 %157, label %158, label %148
+158:
+  store i64 %28, ptr %9, align 8
+  br label %172
+159:
+  %160 = phi ptr [ %62, %42 ], [ %23, %26 ]
+  %161 = phi i64 [ %60, %42 ], [ %21, %26 ]
+  %162 = phi i64 [ %59, %42 ], [ %29, %26 ]
+  %163 = load i64, ptr %160, align 8
+  %164 = shl i64 %163, 3
+  %165 = add i64 %1, -8
+  %166 = add i64 %165, %164
+  %167 = inttoptr i64 %166 to ptr
+  store i64 0, ptr %167, align 8
+  %168 = add i64 %161, 424
+  %169 = inttoptr i64 %168 to ptr
+  %170 = load i64, ptr %169, align 8
+  %171 = icmp eq i64 %170, 0
+  br i1 %171, label %114, label %63
+172:
+  %173 = load i64, ptr %4, align 8
+  ret i64 %173
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6, ptr %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
@@ -2963,7 +3560,7 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %
   br i1 %315, label %585, label %89
 316:
   store i8 0, ptr %13, align 1
-  call fastcc void @0(ptr %13, i64 %0, i64 %96, i64 %24, i64 %4)
+  call fastcc void @generate_0(ptr %13, i64 %0, i64 %96, i64 %24, i64 %4)
   %317 = load i8, ptr %13, align 1
   %318 = icmp eq i8 %317, 0
   br i1 %318, label %585, label %138

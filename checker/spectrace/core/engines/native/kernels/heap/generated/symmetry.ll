@@ -1,583 +1,1020 @@
-; made from accd31f005dc59ccd036dc5f7dcef6c7f95a25b450142e2d9a2d88fb2dc7aae8
+; made from 4448c052ec4f6dc4a0464eb9db6a6652779fd19d5f42f41b55ce5eda7ba3170a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @1 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
-define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
+define internal fastcc void @canonicalise_0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = alloca i64, align 8
   %8 = alloca i64, align 8
   %9 = alloca i64, align 8
   %10 = alloca i64, align 8
-  %11 = add i64 %1, 32
-  %12 = inttoptr i64 %11 to ptr
-  %13 = load i64, ptr %12, align 8
-  %14 = add i64 %13, 320
-  %15 = inttoptr i64 %14 to ptr
-  %16 = load i64, ptr %15, align 8
-  %17 = add i64 %1, 48
-  %18 = inttoptr i64 %17 to ptr
-  %19 = load i64, ptr %18, align 8
-  %20 = add nsw i64 %19, 4
-  %21 = icmp slt i64 %4, 1
-  %22 = add nsw i64 %16, 2
-  br i1 %21, label %39, label %23
-23:
-  %24 = add i64 %13, 368
-  %25 = inttoptr i64 %24 to ptr
-  %26 = add i64 %13, 344
-  %27 = inttoptr i64 %26 to ptr
-  %28 = shl i64 %16, 2
-  %29 = add i64 %28, %2
-  br label %451
-30:
-  %31 = add nsw i64 %454, %16
-  %32 = mul nsw i64 %452, %3
-  %33 = add i64 %29, %32
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i32, ptr %34, align 4
-  %36 = shl i64 %31, 2
-  %37 = add i64 %36, %20
-  %38 = inttoptr i64 %37 to ptr
-  store i32 %35, ptr %38, align 4
-  br label %449
-39:
-  %40 = shl i64 %4, 2
-  %41 = mul i64 %40, %22
-  %42 = add nsw i64 %20, %41
-  store i64 %42, ptr %18, align 8
-  %43 = add i64 %13, 384
-  %44 = inttoptr i64 %43 to ptr
-  %45 = load i64, ptr %44, align 8
-  %46 = add i64 %13, 392
-  %47 = inttoptr i64 %46 to ptr
-  %48 = load i64, ptr %47, align 8
-  %49 = icmp slt i64 %48, 1
-  br i1 %49, label %258, label %50
-50:
-  %51 = icmp ne i64 %5, 0
-  %52 = add nsw i64 %1, 44802560
-  %53 = add i64 %1, 40
-  %54 = inttoptr i64 %53 to ptr
-  %55 = icmp eq i64 %5, 0
-  br label %56
-56:
-  %57 = phi i64 [ 0, %50 ], [ %58, %447 ]
-  %58 = add nuw nsw i64 %57, 1
-  %59 = load i64, ptr %12, align 8
-  %60 = add i64 %59, 320
-  %61 = inttoptr i64 %60 to ptr
-  %62 = load i64, ptr %61, align 8
-  %63 = shl i64 %62, 2
-  %64 = add i64 %63, 8
-  br i1 %21, label %447, label %65
-65:
-  %66 = shl i64 %57, 3
-  %67 = add i64 %66, %45
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load i64, ptr %68, align 8
-  %70 = shl i64 %69, 2
-  %71 = and i64 %70, 17179869180
-  %72 = add i64 %71, %2
-  %73 = icmp ult i64 %69, 4294967296
-  %74 = and i64 %69, 8589934592
-  %75 = icmp eq i64 %74, 0
-  %76 = add i64 %71, %20
-  br label %213
-77:
-  %78 = load i64, ptr %12, align 8
-  %79 = shl nuw nsw i64 %226, 1
-  %80 = add nsw i64 %78, %79
-  %81 = inttoptr i64 %80 to ptr
-  %82 = load i32, ptr %81, align 4
-  %83 = and i32 %82, -2
-  %84 = icmp eq i32 %83, 2
-  br i1 %84, label %210, label %85
-85:
-  br i1 %75, label %118, label %86
-86:
-  %87 = and i64 %221, 7
-  %88 = icmp eq i64 %87, 4
-  %89 = select i1 %51, i1 %88, i1 false
-  br i1 %89, label %90, label %210
-90:
-  %91 = load i64, ptr %12, align 8
-  %92 = shl nuw nsw i64 %221, 1
-  %93 = or disjoint i64 %92, 4
-  %94 = add i64 %93, %91
-  %95 = inttoptr i64 %94 to ptr
-  %96 = load i32, ptr %95, align 4
-  %97 = zext i32 %96 to i64
-  %98 = or i64 %226, 1
-  %99 = xor i64 %97, -7046029254386353131
-  %100 = xor i64 %98, -2960836687051489901
-  %101 = zext i64 %99 to i128
-  %102 = zext i64 %100 to i128
-  %103 = mul nuw i128 %101, %102
-  %104 = lshr i128 %103, 64
-  %105 = xor i128 %104, %103
-  %106 = trunc i128 %105 to i64
-  %107 = add i64 %91, 472
-  %108 = inttoptr i64 %107 to ptr
-  %109 = load i64, ptr %108, align 8
-  %110 = add nsw i64 %109, -16
-  %111 = and i64 %110, %106
-  %112 = add nsw i64 %111, %52
-  %113 = inttoptr i64 %112 to ptr
-  %114 = load i64, ptr %113, align 8
-  %115 = shl nuw i64 %98, 32
-  %116 = or disjoint i64 %115, %97
-  %117 = icmp eq i64 %114, %116
-  br i1 %117, label %227, label %231
-118:
-  %119 = load i64, ptr %12, align 8
-  %120 = add i64 %119, 312
-  %121 = inttoptr i64 %120 to ptr
-  %122 = load i64, ptr %121, align 8
-  %123 = icmp eq i64 %122, 0
-  %124 = and i64 %221, 3
-  %125 = icmp eq i64 %124, 0
-  %126 = select i1 %123, i1 %125, i1 false
-  br i1 %126, label %127, label %166
-127:
-  br i1 %55, label %128, label %139
-128:
-  %129 = add i64 %119, 456
-  %130 = inttoptr i64 %129 to ptr
-  %131 = load i64, ptr %130, align 8
-  %132 = icmp eq i64 %131, 0
-  br i1 %132, label %139, label %133
-133:
-  %134 = shl nuw nsw i64 %221, 1
-  %135 = add nsw i64 %119, %134
-  %136 = inttoptr i64 %135 to ptr
-  %137 = load i32, ptr %136, align 4
-  %138 = icmp ult i32 %137, 10
-  br i1 %138, label %166, label %210
-139:
-  %140 = and i64 %221, 4
-  %141 = icmp eq i64 %140, 0
-  br i1 %141, label %149, label %142
-142:
-  %143 = shl nuw nsw i64 %221, 1
-  %144 = or disjoint i64 %143, 4
-  %145 = add i64 %144, %119
-  %146 = inttoptr i64 %145 to ptr
-  %147 = load i32, ptr %146, align 4
-  %148 = zext i32 %147 to i64
-  br label %149
-149:
-  %150 = phi i64 [ %148, %142 ], [ %221, %139 ]
-  %151 = shl nuw nsw i64 %150, 1
-  %152 = add nsw i64 %151, %119
+  %11 = alloca i64, align 8
+  %12 = alloca i64, align 8
+  %13 = alloca i64, align 8
+  %14 = alloca i64, align 8
+  %15 = add i64 %1, 32
+  %16 = inttoptr i64 %15 to ptr
+  %17 = load i64, ptr %16, align 8
+  %18 = add i64 %17, 320
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = add i64 %1, 48
+  %22 = inttoptr i64 %21 to ptr
+  %23 = load i64, ptr %22, align 8
+  %24 = add nsw i64 %23, 4
+  %25 = icmp slt i64 %4, 1
+  br i1 %25, label %33, label %26
+26:
+  %27 = add i64 %17, 368
+  %28 = inttoptr i64 %27 to ptr
+  %29 = shl i64 %20, 2
+  %30 = add i64 %29, 8
+  %31 = add i64 %17, 328
+  %32 = inttoptr i64 %31 to ptr
+  br label %720
+33:
+  %34 = add nsw i64 %20, 2
+  %35 = shl i64 %4, 2
+  %36 = mul i64 %35, %34
+  %37 = add i64 %36, 32
+  %38 = add nsw i64 %37, %24
+  %39 = add nuw i64 %20, 7
+  %40 = lshr i64 %39, 3
+  %41 = icmp slt i64 %20, 1
+  %42 = icmp eq i64 %40, 0
+  %43 = select i1 %41, i1 true, i1 %42
+  br i1 %43, label %801, label %44
+44:
+  %45 = add nsw i64 %1, 36413952
+  br label %769
+46:
+  %47 = phi i64 [ 0, %816 ], [ %48, %718 ]
+  %48 = add nuw nsw i64 %47, 1
+  %49 = shl i64 %47, 3
+  %50 = add i64 %49, %811
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i64, ptr %51, align 8
+  %53 = lshr i64 %52, 1
+  %54 = and i64 %53, 2147483644
+  %55 = add i64 %54, %38
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i32, ptr %56, align 4
+  %58 = zext i32 %57 to i64
+  %59 = and i64 %52, 7
+  %60 = shl nuw nsw i64 1, %59
+  %61 = and i64 %60, %58
+  %62 = icmp eq i64 %61, 0
+  br i1 %62, label %718, label %63
+63:
+  store i64 0, ptr %14, align 8
+  %64 = load i64, ptr %16, align 8
+  %65 = add i64 %64, 320
+  %66 = inttoptr i64 %65 to ptr
+  %67 = load i64, ptr %66, align 8
+  %68 = shl i64 %67, 2
+  %69 = add i64 %68, 8
+  %70 = shl i64 %52, 2
+  %71 = and i64 %70, 4092
+  %72 = add nsw i64 %817, %71
+  %73 = shl i64 %52, 2
+  %74 = and i64 %73, 17179869180
+  br i1 %25, label %223, label %75
+75:
+  %76 = add i64 %74, %2
+  %77 = inttoptr i64 %72 to ptr
+  %78 = and i64 %52, 8589934592
+  %79 = icmp eq i64 %78, 0
+  %80 = icmp ult i64 %52, 4294967296
+  br label %259
+81:
+  %82 = mul nsw i64 %261, %69
+  %83 = add nsw i64 %82, %24
+  %84 = add i64 %82, %23
+  %85 = inttoptr i64 %84 to ptr
+  %86 = load i32, ptr %85, align 4
+  %87 = zext i32 %86 to i64
+  %88 = load i64, ptr %16, align 8
+  %89 = shl nuw nsw i64 %87, 1
+  %90 = add nsw i64 %89, %88
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i32, ptr %91, align 4
+  %93 = and i32 %92, -2
+  %94 = icmp eq i32 %93, 2
+  br i1 %94, label %95, label %105
+95:
+  br i1 %80, label %96, label %256
+96:
+  %97 = add nsw i64 %90, 8
+  %98 = inttoptr i64 %97 to ptr
+  %99 = load i32, ptr %98, align 4
+  %100 = zext i32 %99 to i64
+  store i64 0, ptr %13, align 8
+  %101 = add i64 %88, 376
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load i64, ptr %102, align 8
+  %104 = icmp eq i64 %103, %100
+  br i1 %104, label %353, label %270
+105:
+  br i1 %79, label %137, label %106
+106:
+  %107 = and i64 %267, 7
+  %108 = icmp eq i64 %107, 4
+  %109 = and i1 %818, %108
+  br i1 %109, label %110, label %256
+110:
+  %111 = shl nuw nsw i64 %267, 1
+  %112 = or disjoint i64 %111, 4
+  %113 = add i64 %112, %88
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i32, ptr %114, align 4
+  %116 = zext i32 %115 to i64
+  store i64 0, ptr %11, align 8
+  %117 = or i64 %87, 1
+  %118 = xor i64 %116, -7046029254386353131
+  %119 = xor i64 %117, -2960836687051489901
+  %120 = zext i64 %118 to i128
+  %121 = zext i64 %119 to i128
+  %122 = mul nuw i128 %120, %121
+  %123 = lshr i128 %122, 64
+  %124 = xor i128 %123, %122
+  %125 = trunc i128 %124 to i64
+  %126 = add i64 %88, 472
+  %127 = inttoptr i64 %126 to ptr
+  %128 = load i64, ptr %127, align 8
+  %129 = add nsw i64 %128, -16
+  %130 = and i64 %129, %125
+  %131 = add nsw i64 %130, %819
+  %132 = inttoptr i64 %131 to ptr
+  %133 = load i64, ptr %132, align 8
+  %134 = shl nuw i64 %117, 32
+  %135 = or disjoint i64 %134, %116
+  %136 = icmp eq i64 %133, %135
+  br i1 %136, label %357, label %361
+137:
+  %138 = add i64 %88, 312
+  %139 = inttoptr i64 %138 to ptr
+  %140 = load i64, ptr %139, align 8
+  %141 = and i64 %267, 3
+  %142 = or i64 %140, %141
+  %143 = icmp eq i64 %142, 0
+  br i1 %143, label %144, label %183
+144:
+  br i1 %822, label %145, label %156
+145:
+  %146 = add i64 %88, 456
+  %147 = inttoptr i64 %146 to ptr
+  %148 = load i64, ptr %147, align 8
+  %149 = icmp eq i64 %148, 0
+  br i1 %149, label %156, label %150
+150:
+  %151 = shl nuw nsw i64 %267, 1
+  %152 = add nsw i64 %88, %151
   %153 = inttoptr i64 %152 to ptr
   %154 = load i32, ptr %153, align 4
-  %155 = lshr i32 %154, 1
-  %156 = icmp eq i32 %155, 0
-  br i1 %156, label %166, label %157
-157:
-  %158 = zext nneg i32 %155 to i64
-  %159 = shl nuw nsw i64 %158, 2
-  %160 = add i64 %152, 4
-  %161 = add i64 %160, %159
-  %162 = inttoptr i64 %161 to ptr
-  %163 = load i32, ptr %162, align 4
-  %164 = and i32 %163, 3
-  %165 = icmp eq i32 %164, 0
-  br i1 %165, label %210, label %166
+  %155 = icmp ult i32 %154, 10
+  br i1 %155, label %183, label %256
+156:
+  %157 = and i64 %267, 4
+  %158 = icmp eq i64 %157, 0
+  br i1 %158, label %166, label %159
+159:
+  %160 = shl nuw nsw i64 %267, 1
+  %161 = add nuw nsw i64 %160, 4
+  %162 = add i64 %161, %88
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load i32, ptr %163, align 4
+  %165 = zext i32 %164 to i64
+  br label %166
 166:
-  %167 = or i64 %226, 1
-  %168 = xor i64 %221, -7046029254386353131
-  %169 = xor i64 %167, -2960836687051489901
-  %170 = zext i64 %168 to i128
-  %171 = zext i64 %169 to i128
-  %172 = mul nuw i128 %171, %170
-  %173 = lshr i128 %172, 64
-  %174 = xor i128 %173, %172
-  %175 = trunc i128 %174 to i64
-  %176 = add i64 %119, 472
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load i64, ptr %177, align 8
-  %179 = add nsw i64 %178, -16
-  %180 = and i64 %179, %175
-  %181 = add nsw i64 %180, %52
-  %182 = inttoptr i64 %181 to ptr
-  %183 = load i64, ptr %182, align 8
-  %184 = shl nuw i64 %167, 32
-  %185 = or disjoint i64 %184, %221
-  %186 = icmp eq i64 %183, %185
-  br i1 %186, label %187, label %191
-187:
-  %188 = add i64 %181, 8
-  %189 = inttoptr i64 %188 to ptr
-  %190 = load i64, ptr %189, align 8
-  br label %246
-191:
-  store i64 0, ptr %10, align 8
-  call fastcc void @3(ptr %10, i64 %1, i64 %221, i64 %226, i64 %5)
-  %192 = load i64, ptr %10, align 8
-  %193 = load i64, ptr %54, align 8
-  %194 = icmp eq i64 %193, 0
-  br i1 %194, label %195, label %246
-195:
-  %196 = load i64, ptr %12, align 8
-  %197 = add i64 %196, 472
-  %198 = inttoptr i64 %197 to ptr
-  %199 = load i64, ptr %198, align 8
-  %200 = add nsw i64 %199, -16
-  %201 = and i64 %200, %175
-  %202 = add nsw i64 %201, %52
-  %203 = inttoptr i64 %202 to ptr
-  store i64 %185, ptr %203, align 8
-  %204 = add i64 %202, 8
-  %205 = inttoptr i64 %204 to ptr
-  store i64 %192, ptr %205, align 8
-  br label %246
-206:
-  %207 = phi i64 [ %247, %246 ], [ %230, %227 ], [ %232, %235 ], [ %232, %231 ]
-  %208 = lshr i64 %207, 32
-  %209 = trunc nuw i64 %208 to i32
-  store i32 %209, ptr %224, align 4
-  br label %210
-210:
-  %211 = phi i1 [ %214, %86 ], [ true, %133 ], [ %214, %77 ], [ true, %157 ], [ %214, %206 ]
-  %212 = icmp eq i64 %4, %216
-  br i1 %212, label %462, label %213
-213:
-  %214 = phi i1 [ false, %65 ], [ %211, %210 ]
-  %215 = phi i64 [ 0, %65 ], [ %216, %210 ]
-  %216 = add nuw nsw i64 %215, 1
-  %217 = mul nsw i64 %215, %3
-  %218 = add i64 %72, %217
-  %219 = inttoptr i64 %218 to ptr
-  %220 = load i32, ptr %219, align 4
-  %221 = zext i32 %220 to i64
-  %222 = mul nsw i64 %215, %64
-  %223 = add i64 %222, %19
-  %224 = inttoptr i64 %223 to ptr
-  %225 = load i32, ptr %224, align 4
-  %226 = zext i32 %225 to i64
-  br i1 %73, label %85, label %77
-227:
-  %228 = add i64 %112, 8
+  %167 = phi i64 [ %165, %159 ], [ %267, %156 ]
+  %168 = shl nuw nsw i64 %167, 1
+  %169 = add nsw i64 %168, %88
+  %170 = inttoptr i64 %169 to ptr
+  %171 = load i32, ptr %170, align 4
+  %172 = lshr i32 %171, 1
+  %173 = icmp eq i32 %172, 0
+  br i1 %173, label %183, label %174
+174:
+  %175 = zext nneg i32 %172 to i64
+  %176 = shl nuw nsw i64 %175, 2
+  %177 = add i64 %169, 4
+  %178 = add i64 %177, %176
+  %179 = inttoptr i64 %178 to ptr
+  %180 = load i32, ptr %179, align 4
+  %181 = and i32 %180, 3
+  %182 = icmp eq i32 %181, 0
+  br i1 %182, label %256, label %183
+183:
+  store i64 0, ptr %12, align 8
+  %184 = or i64 %87, 1
+  %185 = xor i64 %267, -7046029254386353131
+  %186 = xor i64 %184, -2960836687051489901
+  %187 = zext i64 %185 to i128
+  %188 = zext i64 %186 to i128
+  %189 = mul nuw i128 %188, %187
+  %190 = lshr i128 %189, 64
+  %191 = xor i128 %190, %189
+  %192 = trunc i128 %191 to i64
+  %193 = add i64 %88, 472
+  %194 = inttoptr i64 %193 to ptr
+  %195 = load i64, ptr %194, align 8
+  %196 = add nsw i64 %195, -16
+  %197 = and i64 %196, %192
+  %198 = add nsw i64 %197, %819
+  %199 = inttoptr i64 %198 to ptr
+  %200 = load i64, ptr %199, align 8
+  %201 = shl nuw i64 %184, 32
+  %202 = or disjoint i64 %201, %267
+  %203 = icmp eq i64 %200, %202
+  br i1 %203, label %204, label %208
+204:
+  %205 = add i64 %198, 8
+  %206 = inttoptr i64 %205 to ptr
+  %207 = load i64, ptr %206, align 8
+  br label %380
+208:
+  call fastcc void @find_least_restricted_1(ptr %12, i64 %1, i64 %267, i64 %87, i64 %5)
+  %209 = load i64, ptr %12, align 8
+  %210 = load i64, ptr %821, align 8
+  %211 = icmp eq i64 %210, 0
+  br i1 %211, label %212, label %380
+212:
+  %213 = load i64, ptr %16, align 8
+  %214 = add i64 %213, 472
+  %215 = inttoptr i64 %214 to ptr
+  %216 = load i64, ptr %215, align 8
+  %217 = add nsw i64 %216, -16
+  %218 = and i64 %217, %192
+  %219 = add nsw i64 %218, %819
+  %220 = inttoptr i64 %219 to ptr
+  store i64 %202, ptr %220, align 8
+  %221 = add i64 %219, 8
+  %222 = inttoptr i64 %221 to ptr
+  store i64 %209, ptr %222, align 8
+  br label %380
+223:
+  %224 = phi i1 [ false, %63 ], [ %257, %256 ]
+  %225 = phi i64 [ 0, %63 ], [ %267, %256 ]
+  %226 = mul nsw i64 %69, %824
+  %227 = add i64 %74, %24
+  %228 = add i64 %227, %226
   %229 = inttoptr i64 %228 to ptr
-  %230 = load i64, ptr %229, align 8
-  br label %206
-231:
-  store i64 0, ptr %9, align 8
-  call fastcc void @3(ptr %9, i64 %1, i64 %97, i64 %226, i64 %5)
-  %232 = load i64, ptr %9, align 8
-  %233 = load i64, ptr %54, align 8
-  %234 = icmp eq i64 %233, 0
-  br i1 %234, label %235, label %206
-235:
-  %236 = load i64, ptr %12, align 8
-  %237 = add i64 %236, 472
-  %238 = inttoptr i64 %237 to ptr
-  %239 = load i64, ptr %238, align 8
-  %240 = add nsw i64 %239, -16
-  %241 = and i64 %240, %106
-  %242 = add nsw i64 %241, %52
-  %243 = inttoptr i64 %242 to ptr
-  store i64 %116, ptr %243, align 8
-  %244 = add i64 %242, 8
-  %245 = inttoptr i64 %244 to ptr
-  store i64 %232, ptr %245, align 8
-  br label %206
-246:
-  %247 = phi i64 [ %190, %187 ], [ %192, %195 ], [ %192, %191 ]
-  %248 = trunc i64 %247 to i32
-  %249 = add i64 %76, %222
-  %250 = inttoptr i64 %249 to ptr
-  store i32 %248, ptr %250, align 4
-  br label %206
-251:
-  %252 = load i64, ptr %18, align 8
-  %253 = trunc i64 %57 to i32
-  %254 = inttoptr i64 %252 to ptr
-  store i32 %253, ptr %254, align 4
-  %255 = add nsw i64 %252, 4
-  store i64 %255, ptr %18, align 8
-  br label %447
+  %230 = load i32, ptr %229, align 4
+  %231 = zext i32 %230 to i64
+  %232 = icmp ne i64 %225, %231
+  %233 = select i1 %232, i1 true, i1 %224
+  br i1 %233, label %825, label %234
+234:
+  %235 = load i64, ptr %16, align 8
+  %236 = add i64 %235, 376
+  %237 = inttoptr i64 %236 to ptr
+  %238 = load i64, ptr %237, align 8
+  %239 = shl nsw i64 %238, 1
+  %240 = add i64 %235, 4
+  %241 = add i64 %240, %239
+  %242 = inttoptr i64 %241 to ptr
+  %243 = load i32, ptr %242, align 4
+  %244 = zext i32 %243 to i64
+  %245 = shl nuw nsw i64 %244, 1
+  %246 = add nsw i64 %245, %235
+  %247 = inttoptr i64 %246 to ptr
+  %248 = load i32, ptr %247, align 4
+  %249 = icmp ult i32 %248, 66
+  br i1 %249, label %250, label %825
+250:
+  store i64 0, ptr %14, align 8
+  call fastcc void @find_names_2(ptr %14, i64 %1, i64 %225)
+  %251 = load i64, ptr %14, align 8
+  %252 = icmp eq i64 %251, 0
+  br i1 %252, label %253, label %825
+253:
+  %254 = trunc nuw i64 %225 to i32
+  %255 = inttoptr i64 %72 to ptr
+  store i32 %254, ptr %255, align 4
+  br label %825
 256:
-  %257 = load i64, ptr %18, align 8
-  br label %258
-258:
-  %259 = phi i64 [ %42, %39 ], [ %257, %256 ]
-  %260 = sub i64 %259, %42
-  %261 = add nuw i64 %260, 3
-  %262 = lshr i64 %261, 2
-  %263 = icmp slt i64 %260, 1
-  %264 = icmp eq i64 %262, 0
-  %265 = select i1 %263, i1 true, i1 %264
-  br i1 %265, label %446, label %266
-266:
-  %267 = icmp ne i64 %5, 0
-  %268 = add nsw i64 %1, 44802560
-  %269 = add i64 %1, 40
-  %270 = inttoptr i64 %269 to ptr
-  %271 = icmp eq i64 %5, 0
-  br label %463
-272:
-  %273 = icmp sgt i64 %464, 1
-  br i1 %273, label %463, label %446
-274:
-  %275 = load i64, ptr %12, align 8
-  %276 = shl nuw nsw i64 %421, 1
-  %277 = add nsw i64 %275, %276
-  %278 = inttoptr i64 %277 to ptr
-  %279 = load i32, ptr %278, align 4
-  %280 = and i32 %279, -2
-  %281 = icmp eq i32 %280, 2
-  br i1 %281, label %407, label %282
-282:
-  br i1 %487, label %315, label %283
-283:
-  %284 = and i64 %416, 7
-  %285 = icmp eq i64 %284, 4
-  %286 = select i1 %267, i1 %285, i1 false
-  br i1 %286, label %287, label %407
-287:
-  %288 = load i64, ptr %12, align 8
-  %289 = shl nuw nsw i64 %416, 1
-  %290 = or disjoint i64 %289, 4
-  %291 = add i64 %290, %288
-  %292 = inttoptr i64 %291 to ptr
-  %293 = load i32, ptr %292, align 4
-  %294 = zext i32 %293 to i64
-  %295 = or i64 %421, 1
-  %296 = xor i64 %294, -7046029254386353131
-  %297 = xor i64 %295, -2960836687051489901
-  %298 = zext i64 %296 to i128
-  %299 = zext i64 %297 to i128
-  %300 = mul nuw i128 %298, %299
-  %301 = lshr i128 %300, 64
-  %302 = xor i128 %301, %300
-  %303 = trunc i128 %302 to i64
-  %304 = add i64 %288, 472
-  %305 = inttoptr i64 %304 to ptr
-  %306 = load i64, ptr %305, align 8
-  %307 = add nsw i64 %306, -16
-  %308 = and i64 %307, %303
-  %309 = add nsw i64 %308, %268
-  %310 = inttoptr i64 %309 to ptr
-  %311 = load i64, ptr %310, align 8
-  %312 = shl nuw i64 %295, 32
-  %313 = or disjoint i64 %312, %294
-  %314 = icmp eq i64 %311, %313
-  br i1 %314, label %422, label %426
-315:
-  %316 = load i64, ptr %12, align 8
-  %317 = add i64 %316, 312
-  %318 = inttoptr i64 %317 to ptr
-  %319 = load i64, ptr %318, align 8
-  %320 = icmp eq i64 %319, 0
-  %321 = and i64 %416, 3
-  %322 = icmp eq i64 %321, 0
-  %323 = select i1 %320, i1 %322, i1 false
-  br i1 %323, label %324, label %407
-324:
-  br i1 %271, label %325, label %336
-325:
-  %326 = add i64 %316, 456
-  %327 = inttoptr i64 %326 to ptr
-  %328 = load i64, ptr %327, align 8
-  %329 = icmp eq i64 %328, 0
-  br i1 %329, label %336, label %330
-330:
-  %331 = shl nuw nsw i64 %416, 1
-  %332 = add nsw i64 %316, %331
-  %333 = inttoptr i64 %332 to ptr
-  %334 = load i32, ptr %333, align 4
-  %335 = icmp ult i32 %334, 10
-  br i1 %335, label %407, label %363
-336:
-  %337 = and i64 %416, 4
-  %338 = icmp eq i64 %337, 0
-  br i1 %338, label %346, label %339
+  %257 = phi i1 [ %260, %380 ], [ %260, %353 ], [ %260, %259 ], [ %260, %376 ], [ %260, %95 ], [ true, %174 ], [ %260, %106 ], [ true, %150 ]
+  %258 = icmp eq i64 %4, %262
+  br i1 %258, label %223, label %259
+259:
+  %260 = phi i1 [ false, %75 ], [ %257, %256 ]
+  %261 = phi i64 [ 0, %75 ], [ %262, %256 ]
+  %262 = add nuw nsw i64 %261, 1
+  %263 = mul nsw i64 %261, %3
+  %264 = add i64 %76, %263
+  %265 = inttoptr i64 %264 to ptr
+  %266 = load i32, ptr %265, align 4
+  %267 = zext i32 %266 to i64
+  %268 = load i32, ptr %77, align 4
+  %269 = icmp eq i32 %266, %268
+  br i1 %269, label %256, label %81
+270:
+  %271 = and i64 %267, 3
+  %272 = icmp eq i64 %271, 0
+  br i1 %272, label %302, label %273
+273:
+  %274 = and i32 %266, 1
+  %275 = icmp ne i32 %274, 0
+  %276 = and i64 %267, 254
+  %277 = icmp samesign ult i64 %276, 6
+  %278 = select i1 %275, i1 true, i1 %277
+  br i1 %278, label %350, label %279
+279:
+  %280 = shl nuw nsw i64 %100, 1
+  %281 = add nsw i64 %280, %88
+  %282 = add i64 %281, 4
+  %283 = inttoptr i64 %282 to ptr
+  %284 = load i32, ptr %283, align 4
+  %285 = zext i32 %284 to i64
+  %286 = shl nuw nsw i64 %285, 1
+  %287 = add nsw i64 %286, %88
+  %288 = add nsw i64 %287, 8
+  %289 = inttoptr i64 %287 to ptr
+  %290 = load i32, ptr %289, align 4
+  %291 = lshr i32 %290, 1
+  %292 = zext nneg i32 %291 to i64
+  %293 = insertelement <8 x i32> poison, i32 %266, i64 0
+  %294 = shufflevector <8 x i32> %293, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %326
+295:
+  %296 = add nsw i64 %281, 8
+  %297 = shl i64 %343, 2
+  %298 = add i64 %296, %297
+  %299 = inttoptr i64 %298 to ptr
+  %300 = load i32, ptr %299, align 4
+  %301 = zext i32 %300 to i64
+  br label %345
+302:
+  %303 = xor i64 %267, -7046029254386353131
+  %304 = xor i64 %100, -2960836687051489901
+  %305 = zext i64 %303 to i128
+  %306 = zext i64 %304 to i128
+  %307 = mul nuw i128 %306, %305
+  %308 = lshr i128 %307, 64
+  %309 = xor i128 %308, %307
+  %310 = trunc i128 %309 to i64
+  %311 = add i64 %88, 464
+  %312 = inttoptr i64 %311 to ptr
+  %313 = load i64, ptr %312, align 8
+  %314 = add nsw i64 %313, -16
+  %315 = and i64 %314, %310
+  %316 = add nsw i64 %823, %315
+  %317 = inttoptr i64 %316 to ptr
+  %318 = load i64, ptr %317, align 8
+  %319 = shl nuw i64 %100, 32
+  %320 = or disjoint i64 %319, %267
+  %321 = icmp eq i64 %318, %320
+  br i1 %321, label %322, label %348
+322:
+  %323 = add i64 %316, 8
+  %324 = inttoptr i64 %323 to ptr
+  %325 = load i64, ptr %324, align 8
+  br label %345
+326:
+  %327 = phi i64 [ 0, %279 ], [ %340, %339 ]
+  %328 = shl nsw i64 %327, 2
+  %329 = add nsw i64 %288, %328
+  %330 = inttoptr i64 %329 to ptr
+  %331 = load <8 x i32>, ptr %330, align 4
+  %332 = icmp eq <8 x i32> %331, %294
+  %333 = bitcast <8 x i1> %332 to i8
+  %334 = icmp eq i8 %333, 0
+  br i1 %334, label %339, label %335
+335:
+  %336 = tail call i8 @llvm.cttz.i8(i8 %333, i1 true)
+  %337 = zext nneg i8 %336 to i64
+  %338 = or disjoint i64 %327, %337
+  br label %342
 339:
-  %340 = shl nuw nsw i64 %416, 1
-  %341 = or disjoint i64 %340, 4
-  %342 = add i64 %341, %316
-  %343 = inttoptr i64 %342 to ptr
-  %344 = load i32, ptr %343, align 4
-  %345 = zext i32 %344 to i64
-  br label %346
-346:
-  %347 = phi i64 [ %345, %339 ], [ %416, %336 ]
-  %348 = shl nuw nsw i64 %347, 1
-  %349 = add nsw i64 %348, %316
-  %350 = inttoptr i64 %349 to ptr
-  %351 = load i32, ptr %350, align 4
-  %352 = lshr i32 %351, 1
-  %353 = icmp eq i32 %352, 0
-  br i1 %353, label %407, label %354
-354:
-  %355 = zext nneg i32 %352 to i64
-  %356 = shl nuw nsw i64 %355, 2
-  %357 = add i64 %349, 4
-  %358 = add i64 %357, %356
+  %340 = add nuw nsw i64 %327, 8
+  %341 = icmp samesign ult i64 %340, %292
+  br i1 %341, label %326, label %342
+342:
+  %343 = phi i64 [ %338, %335 ], [ %340, %339 ]
+  %344 = icmp slt i64 %343, %292
+  br i1 %344, label %295, label %345
+345:
+  %346 = phi i64 [ %325, %322 ], [ %267, %342 ], [ %301, %295 ]
+  %347 = icmp eq i64 %346, 0
+  br i1 %347, label %348, label %350
+348:
+  call fastcc void @rename_object_3(ptr %13, i64 %1, i64 %267, i64 %100)
+  %349 = load i64, ptr %13, align 8
+  br label %350
+350:
+  %351 = phi i64 [ %346, %345 ], [ %349, %348 ], [ %267, %273 ]
+  %352 = trunc i64 %351 to i32
+  br label %353
+353:
+  %354 = phi i32 [ %352, %350 ], [ %266, %96 ]
+  %355 = add i64 %83, %74
+  %356 = inttoptr i64 %355 to ptr
+  store i32 %354, ptr %356, align 4
+  br label %256
+357:
+  %358 = add i64 %131, 8
   %359 = inttoptr i64 %358 to ptr
-  %360 = load i32, ptr %359, align 4
-  %361 = and i32 %360, 3
-  %362 = icmp eq i32 %361, 0
-  br i1 %362, label %363, label %407
-363:
-  %364 = or i64 %421, 1
-  %365 = xor i64 %416, -7046029254386353131
-  %366 = xor i64 %364, -2960836687051489901
-  %367 = zext i64 %365 to i128
-  %368 = zext i64 %366 to i128
-  %369 = mul nuw i128 %368, %367
-  %370 = lshr i128 %369, 64
-  %371 = xor i128 %370, %369
-  %372 = trunc i128 %371 to i64
-  %373 = add i64 %316, 472
-  %374 = inttoptr i64 %373 to ptr
-  %375 = load i64, ptr %374, align 8
-  %376 = add nsw i64 %375, -16
-  %377 = and i64 %376, %372
-  %378 = add nsw i64 %377, %268
-  %379 = inttoptr i64 %378 to ptr
-  %380 = load i64, ptr %379, align 8
-  %381 = shl nuw i64 %364, 32
-  %382 = or disjoint i64 %381, %416
-  %383 = icmp eq i64 %380, %382
-  br i1 %383, label %384, label %388
-384:
-  %385 = add i64 %378, 8
-  %386 = inttoptr i64 %385 to ptr
-  %387 = load i64, ptr %386, align 8
-  br label %441
-388:
-  store i64 0, ptr %8, align 8
-  call fastcc void @3(ptr %8, i64 %1, i64 %416, i64 %421, i64 %5)
-  %389 = load i64, ptr %8, align 8
-  %390 = load i64, ptr %270, align 8
-  %391 = icmp eq i64 %390, 0
-  br i1 %391, label %392, label %441
+  %360 = load i64, ptr %359, align 8
+  br label %376
+361:
+  call fastcc void @find_least_restricted_1(ptr %11, i64 %1, i64 %116, i64 %87, i64 %5)
+  %362 = load i64, ptr %11, align 8
+  %363 = load i64, ptr %821, align 8
+  %364 = icmp eq i64 %363, 0
+  br i1 %364, label %365, label %376
+365:
+  %366 = load i64, ptr %16, align 8
+  %367 = add i64 %366, 472
+  %368 = inttoptr i64 %367 to ptr
+  %369 = load i64, ptr %368, align 8
+  %370 = add nsw i64 %369, -16
+  %371 = and i64 %370, %125
+  %372 = add nsw i64 %371, %819
+  %373 = inttoptr i64 %372 to ptr
+  store i64 %135, ptr %373, align 8
+  %374 = add i64 %372, 8
+  %375 = inttoptr i64 %374 to ptr
+  store i64 %362, ptr %375, align 8
+  br label %376
+376:
+  %377 = phi i64 [ %360, %357 ], [ %362, %365 ], [ %362, %361 ]
+  %378 = lshr i64 %377, 32
+  %379 = trunc nuw i64 %378 to i32
+  store i32 %379, ptr %85, align 4
+  br label %256
+380:
+  %381 = phi i64 [ %207, %204 ], [ %209, %212 ], [ %209, %208 ]
+  %382 = trunc i64 %381 to i32
+  %383 = add i64 %83, %74
+  %384 = inttoptr i64 %383 to ptr
+  store i32 %382, ptr %384, align 4
+  %385 = lshr i64 %381, 32
+  %386 = trunc nuw i64 %385 to i32
+  store i32 %386, ptr %85, align 4
+  br label %256
+387:
+  %388 = load i64, ptr %22, align 8
+  %389 = trunc i64 %47 to i32
+  %390 = inttoptr i64 %388 to ptr
+  store i32 %389, ptr %390, align 4
+  %391 = add nsw i64 %388, 4
+  store i64 %391, ptr %22, align 8
+  br label %718
 392:
-  %393 = load i64, ptr %12, align 8
-  %394 = add i64 %393, 472
-  %395 = inttoptr i64 %394 to ptr
-  %396 = load i64, ptr %395, align 8
-  %397 = add nsw i64 %396, -16
-  %398 = and i64 %397, %372
-  %399 = add nsw i64 %398, %268
-  %400 = inttoptr i64 %399 to ptr
-  store i64 %382, ptr %400, align 8
-  %401 = add i64 %399, 8
-  %402 = inttoptr i64 %401 to ptr
-  store i64 %389, ptr %402, align 8
-  br label %441
-403:
-  %404 = phi i64 [ %442, %441 ], [ %425, %422 ], [ %427, %430 ], [ %427, %426 ]
-  %405 = lshr i64 %404, 32
-  %406 = trunc nuw i64 %405 to i32
-  store i32 %406, ptr %419, align 4
-  br label %407
-407:
-  %408 = icmp eq i64 %4, %411
-  br i1 %408, label %272, label %409
-409:
-  %410 = phi i64 [ 0, %474 ], [ %411, %407 ]
-  %411 = add nuw nsw i64 %410, 1
-  %412 = mul nsw i64 %410, %3
-  %413 = add i64 %484, %412
-  %414 = inttoptr i64 %413 to ptr
-  %415 = load i32, ptr %414, align 4
-  %416 = zext i32 %415 to i64
-  %417 = mul nsw i64 %410, %473
-  %418 = add i64 %417, %19
-  %419 = inttoptr i64 %418 to ptr
-  %420 = load i32, ptr %419, align 4
-  %421 = zext i32 %420 to i64
-  br i1 %485, label %282, label %274
-422:
-  %423 = add i64 %309, 8
-  %424 = inttoptr i64 %423 to ptr
-  %425 = load i64, ptr %424, align 8
-  br label %403
+  %393 = load i64, ptr %22, align 8
+  br label %394
+394:
+  %395 = phi i64 [ %808, %801 ], [ %393, %392 ]
+  %396 = sub i64 %395, %808
+  %397 = add nuw i64 %396, 3
+  %398 = lshr i64 %397, 2
+  %399 = icmp slt i64 %396, 1
+  %400 = icmp eq i64 %398, 0
+  %401 = select i1 %399, i1 true, i1 %400
+  br i1 %401, label %717, label %402
+402:
+  %403 = add nsw i64 %1, 36413952
+  %404 = icmp ne i64 %5, 0
+  %405 = add nsw i64 %1, 44806656
+  %406 = add i64 %1, 40
+  %407 = inttoptr i64 %406 to ptr
+  %408 = icmp eq i64 %5, 0
+  %409 = add nsw i64 %1, 36418048
+  %410 = add nsw i64 %4, -1
+  br label %826
+411:
+  %412 = mul nsw i64 %591, %843
+  %413 = add nsw i64 %412, %24
+  %414 = add i64 %412, %23
+  %415 = inttoptr i64 %414 to ptr
+  %416 = load i32, ptr %415, align 4
+  %417 = zext i32 %416 to i64
+  %418 = load i64, ptr %16, align 8
+  %419 = shl nuw nsw i64 %417, 1
+  %420 = add nsw i64 %419, %418
+  %421 = inttoptr i64 %420 to ptr
+  %422 = load i32, ptr %421, align 4
+  %423 = and i32 %422, -2
+  %424 = icmp eq i32 %423, 2
+  br i1 %424, label %425, label %435
+425:
+  br i1 %854, label %426, label %586
 426:
-  store i64 0, ptr %7, align 8
-  call fastcc void @3(ptr %7, i64 %1, i64 %294, i64 %421, i64 %5)
-  %427 = load i64, ptr %7, align 8
-  %428 = load i64, ptr %270, align 8
-  %429 = icmp eq i64 %428, 0
-  br i1 %429, label %430, label %403
-430:
-  %431 = load i64, ptr %12, align 8
-  %432 = add i64 %431, 472
-  %433 = inttoptr i64 %432 to ptr
-  %434 = load i64, ptr %433, align 8
-  %435 = add nsw i64 %434, -16
-  %436 = and i64 %435, %303
-  %437 = add nsw i64 %436, %268
-  %438 = inttoptr i64 %437 to ptr
-  store i64 %313, ptr %438, align 8
-  %439 = add i64 %437, 8
-  %440 = inttoptr i64 %439 to ptr
-  store i64 %427, ptr %440, align 8
-  br label %403
-441:
-  %442 = phi i64 [ %387, %384 ], [ %389, %392 ], [ %389, %388 ]
-  %443 = trunc i64 %442 to i32
-  %444 = add i64 %488, %417
-  %445 = inttoptr i64 %444 to ptr
-  store i32 %443, ptr %445, align 4
-  br label %403
-446:
-  store i64 %20, ptr %0, align 8
-  ret void
-447:
-  %448 = icmp eq i64 %58, %48
-  br i1 %448, label %256, label %56
-449:
-  %450 = icmp eq i64 %4, %453
-  br i1 %450, label %39, label %451
-451:
-  %452 = phi i64 [ 0, %23 ], [ %453, %449 ]
-  %453 = add nuw nsw i64 %452, 1
-  %454 = mul nsw i64 %452, %22
-  %455 = load i64, ptr %25, align 8
-  %456 = trunc i64 %455 to i32
-  %457 = shl i64 %454, 2
-  %458 = add i64 %457, %19
-  %459 = inttoptr i64 %458 to ptr
-  store i32 %456, ptr %459, align 4
-  %460 = load i64, ptr %27, align 8
-  %461 = icmp eq i64 %460, 0
-  br i1 %461, label %449, label %30
-462:
-  br i1 %211, label %251, label %447
-463:
-  %464 = phi i64 [ %262, %266 ], [ %466, %272 ]
-  %465 = phi i64 [ %42, %266 ], [ %467, %272 ]
-  %466 = add nsw i64 %464, -1
-  %467 = add i64 %465, 4
-  %468 = load i64, ptr %12, align 8
-  %469 = add i64 %468, 320
-  %470 = inttoptr i64 %469 to ptr
-  %471 = load i64, ptr %470, align 8
-  %472 = shl i64 %471, 2
-  %473 = add i64 %472, 8
-  br i1 %21, label %272, label %474
+  %427 = add nsw i64 %420, 8
+  %428 = inttoptr i64 %427 to ptr
+  %429 = load i32, ptr %428, align 4
+  %430 = zext i32 %429 to i64
+  %431 = add i64 %418, 376
+  %432 = inttoptr i64 %431 to ptr
+  %433 = load i64, ptr %432, align 8
+  %434 = icmp eq i64 %433, %430
+  br i1 %434, label %683, label %600
+435:
+  br i1 %853, label %467, label %436
+436:
+  %437 = and i64 %597, 7
+  %438 = icmp eq i64 %437, 4
+  %439 = and i1 %404, %438
+  br i1 %439, label %440, label %586
+440:
+  %441 = shl nuw nsw i64 %597, 1
+  %442 = or disjoint i64 %441, 4
+  %443 = add i64 %442, %418
+  %444 = inttoptr i64 %443 to ptr
+  %445 = load i32, ptr %444, align 4
+  %446 = zext i32 %445 to i64
+  %447 = or i64 %417, 1
+  %448 = xor i64 %446, -7046029254386353131
+  %449 = xor i64 %447, -2960836687051489901
+  %450 = zext i64 %448 to i128
+  %451 = zext i64 %449 to i128
+  %452 = mul nuw i128 %450, %451
+  %453 = lshr i128 %452, 64
+  %454 = xor i128 %453, %452
+  %455 = trunc i128 %454 to i64
+  %456 = add i64 %418, 472
+  %457 = inttoptr i64 %456 to ptr
+  %458 = load i64, ptr %457, align 8
+  %459 = add nsw i64 %458, -16
+  %460 = and i64 %459, %455
+  %461 = add nsw i64 %460, %405
+  %462 = inttoptr i64 %461 to ptr
+  %463 = load i64, ptr %462, align 8
+  %464 = shl nuw i64 %447, 32
+  %465 = or disjoint i64 %464, %446
+  %466 = icmp eq i64 %463, %465
+  br i1 %466, label %687, label %691
+467:
+  %468 = add i64 %418, 312
+  %469 = inttoptr i64 %468 to ptr
+  %470 = load i64, ptr %469, align 8
+  %471 = and i64 %597, 3
+  %472 = or i64 %470, %471
+  %473 = icmp eq i64 %472, 0
+  br i1 %473, label %474, label %586
 474:
-  %475 = inttoptr i64 %465 to ptr
-  %476 = load i32, ptr %475, align 4
-  %477 = zext i32 %476 to i64
-  %478 = shl nuw nsw i64 %477, 3
-  %479 = add i64 %478, %45
-  %480 = inttoptr i64 %479 to ptr
-  %481 = load i64, ptr %480, align 8
-  %482 = shl i64 %481, 2
-  %483 = and i64 %482, 17179869180
-  %484 = add i64 %483, %2
-  %485 = icmp ult i64 %481, 4294967296
-  %486 = and i64 %481, 8589934592
-  %487 = icmp eq i64 %486, 0
-  %488 = add i64 %483, %20
-  br label %409
+  br i1 %408, label %475, label %486
+475:
+  %476 = add i64 %418, 456
+  %477 = inttoptr i64 %476 to ptr
+  %478 = load i64, ptr %477, align 8
+  %479 = icmp eq i64 %478, 0
+  br i1 %479, label %486, label %480
+480:
+  %481 = shl nuw nsw i64 %597, 1
+  %482 = add nsw i64 %418, %481
+  %483 = inttoptr i64 %482 to ptr
+  %484 = load i32, ptr %483, align 4
+  %485 = icmp ult i32 %484, 10
+  br i1 %485, label %586, label %513
+486:
+  %487 = and i64 %597, 4
+  %488 = icmp eq i64 %487, 0
+  br i1 %488, label %496, label %489
+489:
+  %490 = shl nuw nsw i64 %597, 1
+  %491 = add nuw nsw i64 %490, 4
+  %492 = add i64 %491, %418
+  %493 = inttoptr i64 %492 to ptr
+  %494 = load i32, ptr %493, align 4
+  %495 = zext i32 %494 to i64
+  br label %496
+496:
+  %497 = phi i64 [ %495, %489 ], [ %597, %486 ]
+  %498 = shl nuw nsw i64 %497, 1
+  %499 = add nsw i64 %498, %418
+  %500 = inttoptr i64 %499 to ptr
+  %501 = load i32, ptr %500, align 4
+  %502 = lshr i32 %501, 1
+  %503 = icmp eq i32 %502, 0
+  br i1 %503, label %586, label %504
+504:
+  %505 = zext nneg i32 %502 to i64
+  %506 = shl nuw nsw i64 %505, 2
+  %507 = add i64 %499, 4
+  %508 = add i64 %507, %506
+  %509 = inttoptr i64 %508 to ptr
+  %510 = load i32, ptr %509, align 4
+  %511 = and i32 %510, 3
+  %512 = icmp eq i32 %511, 0
+  br i1 %512, label %513, label %586
+513:
+  %514 = or i64 %417, 1
+  %515 = xor i64 %597, -7046029254386353131
+  %516 = xor i64 %514, -2960836687051489901
+  %517 = zext i64 %515 to i128
+  %518 = zext i64 %516 to i128
+  %519 = mul nuw i128 %518, %517
+  %520 = lshr i128 %519, 64
+  %521 = xor i128 %520, %519
+  %522 = trunc i128 %521 to i64
+  %523 = add i64 %418, 472
+  %524 = inttoptr i64 %523 to ptr
+  %525 = load i64, ptr %524, align 8
+  %526 = add nsw i64 %525, -16
+  %527 = and i64 %526, %522
+  %528 = add nsw i64 %527, %405
+  %529 = inttoptr i64 %528 to ptr
+  %530 = load i64, ptr %529, align 8
+  %531 = shl nuw i64 %514, 32
+  %532 = or disjoint i64 %531, %597
+  %533 = icmp eq i64 %530, %532
+  br i1 %533, label %534, label %538
+534:
+  %535 = add i64 %528, 8
+  %536 = inttoptr i64 %535 to ptr
+  %537 = load i64, ptr %536, align 8
+  br label %710
+538:
+  store i64 0, ptr %8, align 8
+  call fastcc void @find_least_restricted_1(ptr %8, i64 %1, i64 %597, i64 %417, i64 %5)
+  %539 = load i64, ptr %8, align 8
+  %540 = load i64, ptr %407, align 8
+  %541 = icmp eq i64 %540, 0
+  br i1 %541, label %542, label %710
+542:
+  %543 = load i64, ptr %16, align 8
+  %544 = add i64 %543, 472
+  %545 = inttoptr i64 %544 to ptr
+  %546 = load i64, ptr %545, align 8
+  %547 = add nsw i64 %546, -16
+  %548 = and i64 %547, %522
+  %549 = add nsw i64 %548, %405
+  %550 = inttoptr i64 %549 to ptr
+  store i64 %532, ptr %550, align 8
+  %551 = add i64 %549, 8
+  %552 = inttoptr i64 %551 to ptr
+  store i64 %539, ptr %552, align 8
+  br label %710
+553:
+  %554 = phi i64 [ 0, %826 ], [ %597, %586 ]
+  %555 = phi i1 [ false, %826 ], [ %587, %586 ]
+  %556 = mul nsw i64 %843, %410
+  %557 = add i64 %848, %24
+  %558 = add i64 %557, %556
+  %559 = inttoptr i64 %558 to ptr
+  %560 = load i32, ptr %559, align 4
+  %561 = zext i32 %560 to i64
+  %562 = icmp ne i64 %554, %561
+  %563 = select i1 %562, i1 true, i1 %555
+  br i1 %563, label %855, label %564
+564:
+  %565 = load i64, ptr %16, align 8
+  %566 = add i64 %565, 376
+  %567 = inttoptr i64 %566 to ptr
+  %568 = load i64, ptr %567, align 8
+  %569 = shl nsw i64 %568, 1
+  %570 = add i64 %565, 4
+  %571 = add i64 %570, %569
+  %572 = inttoptr i64 %571 to ptr
+  %573 = load i32, ptr %572, align 4
+  %574 = zext i32 %573 to i64
+  %575 = shl nuw nsw i64 %574, 1
+  %576 = add nsw i64 %575, %565
+  %577 = inttoptr i64 %576 to ptr
+  %578 = load i32, ptr %577, align 4
+  %579 = icmp ult i32 %578, 66
+  br i1 %579, label %580, label %855
+580:
+  store i64 0, ptr %10, align 8
+  call fastcc void @find_names_2(ptr %10, i64 %1, i64 %554)
+  %581 = load i64, ptr %10, align 8
+  %582 = icmp eq i64 %581, 0
+  br i1 %582, label %583, label %855
+583:
+  %584 = trunc nuw i64 %554 to i32
+  %585 = inttoptr i64 %846 to ptr
+  store i32 %584, ptr %585, align 4
+  br label %855
+586:
+  %587 = phi i1 [ %590, %710 ], [ %590, %683 ], [ %590, %589 ], [ %590, %706 ], [ %590, %425 ], [ true, %504 ], [ %590, %436 ], [ true, %496 ], [ true, %467 ], [ true, %480 ]
+  %588 = icmp eq i64 %4, %592
+  br i1 %588, label %553, label %589
+589:
+  %590 = phi i1 [ false, %849 ], [ %587, %586 ]
+  %591 = phi i64 [ 0, %849 ], [ %592, %586 ]
+  %592 = add nuw nsw i64 %591, 1
+  %593 = mul nsw i64 %591, %3
+  %594 = add i64 %850, %593
+  %595 = inttoptr i64 %594 to ptr
+  %596 = load i32, ptr %595, align 4
+  %597 = zext i32 %596 to i64
+  %598 = load i32, ptr %851, align 4
+  %599 = icmp eq i32 %596, %598
+  br i1 %599, label %586, label %411
+600:
+  %601 = and i64 %597, 3
+  %602 = icmp eq i64 %601, 0
+  br i1 %602, label %632, label %603
+603:
+  %604 = and i32 %596, 1
+  %605 = icmp ne i32 %604, 0
+  %606 = and i64 %597, 254
+  %607 = icmp samesign ult i64 %606, 6
+  %608 = select i1 %605, i1 true, i1 %607
+  br i1 %608, label %680, label %609
+609:
+  %610 = shl nuw nsw i64 %430, 1
+  %611 = add nsw i64 %610, %418
+  %612 = add i64 %611, 4
+  %613 = inttoptr i64 %612 to ptr
+  %614 = load i32, ptr %613, align 4
+  %615 = zext i32 %614 to i64
+  %616 = shl nuw nsw i64 %615, 1
+  %617 = add nsw i64 %616, %418
+  %618 = add nsw i64 %617, 8
+  %619 = inttoptr i64 %617 to ptr
+  %620 = load i32, ptr %619, align 4
+  %621 = lshr i32 %620, 1
+  %622 = zext nneg i32 %621 to i64
+  %623 = insertelement <8 x i32> poison, i32 %596, i64 0
+  %624 = shufflevector <8 x i32> %623, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %656
+625:
+  %626 = add nsw i64 %611, 8
+  %627 = shl i64 %673, 2
+  %628 = add i64 %626, %627
+  %629 = inttoptr i64 %628 to ptr
+  %630 = load i32, ptr %629, align 4
+  %631 = zext i32 %630 to i64
+  br label %675
+632:
+  %633 = xor i64 %597, -7046029254386353131
+  %634 = xor i64 %430, -2960836687051489901
+  %635 = zext i64 %633 to i128
+  %636 = zext i64 %634 to i128
+  %637 = mul nuw i128 %636, %635
+  %638 = lshr i128 %637, 64
+  %639 = xor i128 %638, %637
+  %640 = trunc i128 %639 to i64
+  %641 = add i64 %418, 464
+  %642 = inttoptr i64 %641 to ptr
+  %643 = load i64, ptr %642, align 8
+  %644 = add nsw i64 %643, -16
+  %645 = and i64 %644, %640
+  %646 = add nsw i64 %409, %645
+  %647 = inttoptr i64 %646 to ptr
+  %648 = load i64, ptr %647, align 8
+  %649 = shl nuw i64 %430, 32
+  %650 = or disjoint i64 %649, %597
+  %651 = icmp eq i64 %648, %650
+  br i1 %651, label %652, label %678
+652:
+  %653 = add i64 %646, 8
+  %654 = inttoptr i64 %653 to ptr
+  %655 = load i64, ptr %654, align 8
+  br label %675
+656:
+  %657 = phi i64 [ 0, %609 ], [ %670, %669 ]
+  %658 = shl nsw i64 %657, 2
+  %659 = add nsw i64 %618, %658
+  %660 = inttoptr i64 %659 to ptr
+  %661 = load <8 x i32>, ptr %660, align 4
+  %662 = icmp eq <8 x i32> %661, %624
+  %663 = bitcast <8 x i1> %662 to i8
+  %664 = icmp eq i8 %663, 0
+  br i1 %664, label %669, label %665
+665:
+  %666 = tail call i8 @llvm.cttz.i8(i8 %663, i1 true)
+  %667 = zext nneg i8 %666 to i64
+  %668 = or disjoint i64 %657, %667
+  br label %672
+669:
+  %670 = add nuw nsw i64 %657, 8
+  %671 = icmp samesign ult i64 %670, %622
+  br i1 %671, label %656, label %672
+672:
+  %673 = phi i64 [ %668, %665 ], [ %670, %669 ]
+  %674 = icmp slt i64 %673, %622
+  br i1 %674, label %625, label %675
+675:
+  %676 = phi i64 [ %655, %652 ], [ %597, %672 ], [ %631, %625 ]
+  %677 = icmp eq i64 %676, 0
+  br i1 %677, label %678, label %680
+678:
+  store i64 0, ptr %9, align 8
+  call fastcc void @rename_object_3(ptr %9, i64 %1, i64 %597, i64 %430)
+  %679 = load i64, ptr %9, align 8
+  br label %680
+680:
+  %681 = phi i64 [ %676, %675 ], [ %679, %678 ], [ %597, %603 ]
+  %682 = trunc i64 %681 to i32
+  br label %683
+683:
+  %684 = phi i32 [ %682, %680 ], [ %596, %426 ]
+  %685 = add i64 %413, %848
+  %686 = inttoptr i64 %685 to ptr
+  store i32 %684, ptr %686, align 4
+  br label %586
+687:
+  %688 = add i64 %461, 8
+  %689 = inttoptr i64 %688 to ptr
+  %690 = load i64, ptr %689, align 8
+  br label %706
+691:
+  store i64 0, ptr %7, align 8
+  call fastcc void @find_least_restricted_1(ptr %7, i64 %1, i64 %446, i64 %417, i64 %5)
+  %692 = load i64, ptr %7, align 8
+  %693 = load i64, ptr %407, align 8
+  %694 = icmp eq i64 %693, 0
+  br i1 %694, label %695, label %706
+695:
+  %696 = load i64, ptr %16, align 8
+  %697 = add i64 %696, 472
+  %698 = inttoptr i64 %697 to ptr
+  %699 = load i64, ptr %698, align 8
+  %700 = add nsw i64 %699, -16
+  %701 = and i64 %700, %455
+  %702 = add nsw i64 %701, %405
+  %703 = inttoptr i64 %702 to ptr
+  store i64 %465, ptr %703, align 8
+  %704 = add i64 %702, 8
+  %705 = inttoptr i64 %704 to ptr
+  store i64 %692, ptr %705, align 8
+  br label %706
+706:
+  %707 = phi i64 [ %690, %687 ], [ %692, %695 ], [ %692, %691 ]
+  %708 = lshr i64 %707, 32
+  %709 = trunc nuw i64 %708 to i32
+  store i32 %709, ptr %415, align 4
+  br label %586
+710:
+  %711 = phi i64 [ %537, %534 ], [ %539, %542 ], [ %539, %538 ]
+  %712 = trunc i64 %711 to i32
+  %713 = add i64 %413, %848
+  %714 = inttoptr i64 %713 to ptr
+  store i32 %712, ptr %714, align 4
+  %715 = lshr i64 %711, 32
+  %716 = trunc nuw i64 %715 to i32
+  store i32 %716, ptr %415, align 4
+  br label %586
+717:
+  store i64 %24, ptr %0, align 8
+  ret void
+718:
+  %719 = icmp eq i64 %48, %814
+  br i1 %719, label %392, label %46
+720:
+  %721 = phi i64 [ 0, %26 ], [ %722, %767 ]
+  %722 = add nuw nsw i64 %721, 1
+  %723 = load i64, ptr %28, align 8
+  %724 = trunc i64 %723 to i32
+  %725 = mul i64 %30, %721
+  %726 = add i64 %725, %23
+  %727 = inttoptr i64 %726 to ptr
+  store i32 %724, ptr %727, align 4
+  %728 = mul nsw i64 %721, %3
+  %729 = add nsw i64 %728, %2
+  %730 = add nsw i64 %725, %24
+  %731 = load i64, ptr %32, align 8
+  %732 = icmp slt i64 %731, 4
+  br i1 %732, label %744, label %733
+733:
+  %734 = phi i64 [ %742, %733 ], [ 4, %720 ]
+  %735 = phi i64 [ %734, %733 ], [ 0, %720 ]
+  %736 = shl nsw i64 %735, 3
+  %737 = add nsw i64 %736, %729
+  %738 = add nsw i64 %736, %730
+  %739 = inttoptr i64 %737 to ptr
+  %740 = load <4 x i64>, ptr %739, align 8
+  %741 = inttoptr i64 %738 to ptr
+  store <4 x i64> %740, ptr %741, align 8
+  %742 = add nuw nsw i64 %734, 4
+  %743 = icmp sgt i64 %742, %731
+  br i1 %743, label %744, label %733
+744:
+  %745 = phi i64 [ 0, %720 ], [ %734, %733 ]
+  %746 = and i64 %731, 2
+  %747 = icmp eq i64 %746, 0
+  br i1 %747, label %756, label %748
+748:
+  %749 = shl nsw i64 %745, 3
+  %750 = add nsw i64 %749, %729
+  %751 = add nsw i64 %749, %730
+  %752 = inttoptr i64 %750 to ptr
+  %753 = load <2 x i64>, ptr %752, align 8
+  %754 = inttoptr i64 %751 to ptr
+  store <2 x i64> %753, ptr %754, align 8
+  %755 = or disjoint i64 %745, 2
+  br label %756
+756:
+  %757 = phi i64 [ %755, %748 ], [ %745, %744 ]
+  %758 = and i64 %731, 1
+  %759 = icmp eq i64 %758, 0
+  br i1 %759, label %767, label %760
+760:
+  %761 = shl i64 %757, 3
+  %762 = add i64 %761, %729
+  %763 = inttoptr i64 %762 to ptr
+  %764 = load i64, ptr %763, align 8
+  %765 = add i64 %761, %730
+  %766 = inttoptr i64 %765 to ptr
+  store i64 %764, ptr %766, align 8
+  br label %767
+767:
+  %768 = icmp eq i64 %4, %722
+  br i1 %768, label %33, label %720
+769:
+  %770 = phi i64 [ %40, %44 ], [ %772, %795 ]
+  %771 = phi i64 [ 0, %44 ], [ %773, %795 ]
+  %772 = add nsw i64 %770, -1
+  %773 = add nuw i64 %771, 8
+  br i1 %25, label %795, label %774
+774:
+  %775 = shl i64 %771, 2
+  %776 = and i64 %775, 4064
+  %777 = add nsw i64 %45, %776
+  %778 = inttoptr i64 %777 to ptr
+  %779 = load <8 x i32>, ptr %778, align 4
+  br label %780
+780:
+  %781 = phi i32 [ 0, %774 ], [ %793, %780 ]
+  %782 = phi i64 [ 0, %774 ], [ %783, %780 ]
+  %783 = add nuw nsw i64 %782, 1
+  %784 = mul nuw nsw i64 %782, %34
+  %785 = add nsw i64 %784, %771
+  %786 = shl nsw i64 %785, 2
+  %787 = add nsw i64 %786, %24
+  %788 = inttoptr i64 %787 to ptr
+  %789 = load <8 x i32>, ptr %788, align 4
+  %790 = icmp ne <8 x i32> %789, %779
+  %791 = bitcast <8 x i1> %790 to i8
+  %792 = zext i8 %791 to i32
+  %793 = or i32 %781, %792
+  %794 = icmp eq i64 %4, %783
+  br i1 %794, label %795, label %780
+795:
+  %796 = phi i32 [ 0, %769 ], [ %793, %780 ]
+  %797 = ashr exact i64 %771, 1
+  %798 = add i64 %797, %38
+  %799 = inttoptr i64 %798 to ptr
+  store i32 %796, ptr %799, align 4
+  %800 = icmp samesign ugt i64 %770, 1
+  br i1 %800, label %769, label %801
+801:
+  %802 = sdiv i64 %20, 8
+  %803 = and i64 %20, -9223372036854775801
+  %804 = icmp ult i64 %803, -9223372036854775807
+  %805 = zext i1 %804 to i64
+  %806 = add nsw i64 %802, %805
+  %807 = shl nsw i64 %806, 2
+  %808 = add nsw i64 %807, %38
+  store i64 %808, ptr %22, align 8
+  %809 = add i64 %17, 384
+  %810 = inttoptr i64 %809 to ptr
+  %811 = load i64, ptr %810, align 8
+  %812 = add i64 %17, 392
+  %813 = inttoptr i64 %812 to ptr
+  %814 = load i64, ptr %813, align 8
+  %815 = icmp slt i64 %814, 1
+  br i1 %815, label %394, label %816
+816:
+  %817 = add nsw i64 %1, 36413952
+  %818 = icmp ne i64 %5, 0
+  %819 = add nsw i64 %1, 44806656
+  %820 = add i64 %1, 40
+  %821 = inttoptr i64 %820 to ptr
+  %822 = icmp eq i64 %5, 0
+  %823 = add nsw i64 %1, 36418048
+  %824 = add nsw i64 %4, -1
+  br label %46
+825:
+  br i1 %224, label %387, label %718
+826:
+  %827 = phi i64 [ %398, %402 ], [ %829, %855 ]
+  %828 = phi i64 [ %808, %402 ], [ %830, %855 ]
+  %829 = add nsw i64 %827, -1
+  %830 = add i64 %828, 4
+  %831 = inttoptr i64 %828 to ptr
+  %832 = load i32, ptr %831, align 4
+  %833 = zext i32 %832 to i64
+  %834 = shl nuw nsw i64 %833, 3
+  %835 = add i64 %834, %811
+  %836 = inttoptr i64 %835 to ptr
+  %837 = load i64, ptr %836, align 8
+  %838 = load i64, ptr %16, align 8
+  %839 = add i64 %838, 320
+  %840 = inttoptr i64 %839 to ptr
+  %841 = load i64, ptr %840, align 8
+  %842 = shl i64 %841, 2
+  %843 = add i64 %842, 8
+  %844 = shl i64 %837, 2
+  %845 = and i64 %844, 4092
+  %846 = add nsw i64 %403, %845
+  %847 = shl i64 %837, 2
+  %848 = and i64 %847, 17179869180
+  br i1 %25, label %553, label %849
+849:
+  %850 = add i64 %848, %2
+  %851 = inttoptr i64 %846 to ptr
+  %852 = and i64 %837, 8589934592
+  %853 = icmp eq i64 %852, 0
+  %854 = icmp ult i64 %837, 4294967296
+  br label %589
+855:
+  %856 = icmp sgt i64 %827, 1
+  br i1 %856, label %826, label %717
 }
-define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @find_least_restricted_1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
   %8 = alloca i64, align 8
@@ -592,35 +1029,36 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %15 = alloca i64, align 8
   %16 = add i64 %1, 32
   %17 = inttoptr i64 %16 to ptr
-  %18 = load i64, ptr %17, align 8
-  %19 = add i64 %18, 376
-  %20 = inttoptr i64 %19 to ptr
-  %21 = load i64, ptr %20, align 8
-  %22 = shl nsw i64 %21, 1
-  %23 = add i64 %18, 4
-  %24 = add i64 %23, %22
-  %25 = inttoptr i64 %24 to ptr
-  %26 = load i32, ptr %25, align 4
-  %27 = zext i32 %26 to i64
-  %28 = shl nuw nsw i64 %27, 1
-  %29 = add nsw i64 %28, %18
-  %30 = inttoptr i64 %29 to ptr
-  %31 = load i32, ptr %30, align 4
-  %32 = shl nuw nsw i64 %3, 1
-  %33 = add nsw i64 %18, %32
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i32, ptr %34, align 4
-  %36 = icmp ult i32 %35, 14
-  %37 = icmp ugt i32 %31, 65
-  %38 = select i1 %36, i1 true, i1 %37
-  br i1 %38, label %39, label %41
+  %18 = shl nuw nsw i64 %3, 1
+  %19 = load i64, ptr %17, align 8
+  %20 = add nsw i64 %19, %18
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i32, ptr %21, align 4
+  %23 = icmp ult i32 %22, 14
+  br i1 %23, label %39, label %24
+24:
+  %25 = add i64 %19, 376
+  %26 = inttoptr i64 %25 to ptr
+  %27 = load i64, ptr %26, align 8
+  %28 = shl nsw i64 %27, 1
+  %29 = add i64 %19, 4
+  %30 = add i64 %29, %28
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i32, ptr %31, align 4
+  %33 = zext i32 %32 to i64
+  %34 = shl nuw nsw i64 %33, 1
+  %35 = add nsw i64 %34, %19
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i32, ptr %36, align 4
+  %38 = icmp ult i32 %37, 66
+  br i1 %38, label %41, label %39
 39:
-  call fastcc void @4(ptr %12, i64 %1, i64 %2, i64 %3, i64 %4)
+  call fastcc void @find_least_variable_9(ptr %12, i64 %1, i64 %2, i64 %3, i64 %4)
   %40 = load i64, ptr %12, align 8
   br label %384
 41:
   store i64 0, ptr %13, align 8
-  call fastcc void @5(ptr %13, i64 %1, i64 %2)
+  call fastcc void @find_names_2(ptr %13, i64 %1, i64 %2)
   %42 = load i64, ptr %13, align 8
   %43 = icmp eq i64 %42, 0
   br i1 %43, label %386, label %44
@@ -638,7 +1076,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %55 = add i64 %54, 472
   %56 = inttoptr i64 %55 to ptr
   %57 = load i64, ptr %56, align 8
-  %58 = add nsw i64 %1, 44802560
+  %58 = add nsw i64 %1, 44806656
   %59 = add nsw i64 %57, -16
   %60 = and i64 %59, %53
   %61 = add nsw i64 %60, %58
@@ -657,7 +1095,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %190
 73:
   store i64 0, ptr %11, align 8
-  call fastcc void @8(ptr %11, i64 %1, i64 %122)
+  call fastcc void @intern_set_4(ptr %11, i64 %1, i64 %122)
   %74 = add i64 %1, 40
   %75 = inttoptr i64 %74 to ptr
   %76 = load i64, ptr %75, align 8
@@ -715,11 +1153,11 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %101
 120:
   store i64 0, ptr %10, align 8
-  call fastcc void @6(ptr %10, i64 %1, i64 %91, i64 0)
+  call fastcc void @intern_6(ptr %10, i64 %1, i64 %91, i64 0)
   %121 = load i64, ptr %10, align 8
   %122 = load i64, ptr %90, align 8
   %123 = load i64, ptr %17, align 8
-  %124 = add nsw i64 %123, %32
+  %124 = add nsw i64 %123, %18
   %125 = inttoptr i64 %124 to ptr
   %126 = load i32, ptr %125, align 4
   %127 = lshr i32 %126, 1
@@ -727,7 +1165,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %128, label %73, label %129
 129:
   %130 = zext nneg i32 %127 to i64
-  %131 = add nuw nsw i64 %32, 8
+  %131 = add nuw nsw i64 %18, 8
   br label %132
 132:
   %133 = phi i64 [ %122, %129 ], [ %176, %171 ]
@@ -777,7 +1215,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %152
 171:
   store i64 0, ptr %9, align 8
-  call fastcc void @6(ptr %9, i64 %1, i64 %133, i64 %121)
+  call fastcc void @intern_6(ptr %9, i64 %1, i64 %133, i64 %121)
   %172 = load i64, ptr %9, align 8
   %173 = load i64, ptr %90, align 8
   %174 = trunc i64 %172 to i32
@@ -814,7 +1252,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %198 = add nsw i64 %196, %197
   %199 = inttoptr i64 %198 to ptr
   %200 = load i32, ptr %199, align 4
-  %201 = add nsw i64 %196, %32
+  %201 = add nsw i64 %196, %18
   %202 = inttoptr i64 %201 to ptr
   %203 = load i32, ptr %202, align 4
   %204 = xor i32 %203, %200
@@ -822,12 +1260,12 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %205, label %206, label %208
 206:
   store i64 0, ptr %14, align 8
-  call fastcc void @4(ptr %14, i64 %1, i64 %2, i64 %3, i64 %4)
+  call fastcc void @find_least_variable_9(ptr %14, i64 %1, i64 %2, i64 %3, i64 %4)
   %207 = load i64, ptr %14, align 8
   br label %384
 208:
   store i64 0, ptr %15, align 8
-  call fastcc void @4(ptr %15, i64 %1, i64 %2, i64 %192, i64 %4)
+  call fastcc void @find_least_variable_9(ptr %15, i64 %1, i64 %2, i64 %192, i64 %4)
   %209 = load i64, ptr %15, align 8
   %210 = and i64 %209, 4294967295
   %211 = lshr i64 %209, 32
@@ -867,7 +1305,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %245
 241:
   store i64 0, ptr %8, align 8
-  call fastcc void @6(ptr %8, i64 %1, i64 %290, i64 0)
+  call fastcc void @intern_6(ptr %8, i64 %1, i64 %290, i64 0)
   %242 = load i64, ptr %8, align 8
   %243 = load i64, ptr %191, align 8
   %244 = icmp eq i64 %243, 0
@@ -925,7 +1363,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %269
 288:
   store i64 0, ptr %7, align 8
-  call fastcc void @6(ptr %7, i64 %1, i64 %259, i64 0)
+  call fastcc void @intern_6(ptr %7, i64 %1, i64 %259, i64 0)
   %289 = load i64, ptr %7, align 8
   %290 = load i64, ptr %258, align 8
   %291 = load i64, ptr %17, align 8
@@ -935,7 +1373,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %295 = load i32, ptr %294, align 4
   %296 = lshr i32 %295, 1
   %297 = zext nneg i32 %296 to i64
-  %298 = add nsw i64 %291, %32
+  %298 = add nsw i64 %291, %18
   %299 = inttoptr i64 %298 to ptr
   %300 = load i32, ptr %299, align 4
   %301 = lshr i32 %300, 1
@@ -943,7 +1381,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %302, label %241, label %303
 303:
   %304 = zext nneg i32 %301 to i64
-  %305 = add nuw nsw i64 %32, 8
+  %305 = add nuw nsw i64 %18, 8
   %306 = add nuw nsw i64 %292, 8
   br label %307
 307:
@@ -994,7 +1432,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %327
 346:
   store i64 0, ptr %6, align 8
-  call fastcc void @6(ptr %6, i64 %1, i64 %317, i64 %289)
+  call fastcc void @intern_6(ptr %6, i64 %1, i64 %317, i64 %289)
   %347 = load i64, ptr %6, align 8
   %348 = add i64 %306, %311
   %349 = trunc i64 %347 to i32
@@ -1046,2715 +1484,10 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   ret void
 386:
   %387 = shl nuw i64 %3, 32
-  %388 = or disjoint i64 %387, %2
+  %388 = or i64 %387, %2
   br label %384
 }
-define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
-  %6 = alloca i64, align 8
-  %7 = alloca i64, align 8
-  %8 = alloca i64, align 8
-  %9 = alloca i64, align 8
-  %10 = alloca i64, align 8
-  %11 = alloca i64, align 8
-  %12 = alloca i64, align 8
-  %13 = alloca i64, align 8
-  %14 = alloca i64, align 8
-  %15 = alloca i64, align 8
-  %16 = alloca i64, align 8
-  %17 = alloca i64, align 8
-  %18 = alloca i64, align 8
-  %19 = alloca i64, align 8
-  %20 = alloca i64, align 8
-  %21 = alloca i64, align 8
-  %22 = alloca i64, align 8
-  store i64 0, ptr %22, align 8
-  %23 = add i64 %1, 32
-  %24 = inttoptr i64 %23 to ptr
-  %25 = shl nsw i64 %3, 1
-  %26 = load i64, ptr %24, align 8
-  %27 = add nsw i64 %26, %25
-  %28 = inttoptr i64 %27 to ptr
-  %29 = load i32, ptr %28, align 4
-  %30 = and i32 %29, -2
-  %31 = icmp eq i32 %30, 2
-  br i1 %31, label %2135, label %32
-32:
-  %33 = add i64 %26, 456
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i64, ptr %34, align 8
-  %36 = icmp eq i64 %4, 0
-  %37 = icmp eq i64 %35, 1
-  %38 = select i1 %36, i1 %37, i1 false
-  %39 = and i64 %2, 7
-  %40 = icmp ne i64 %39, 4
-  br i1 %40, label %1136, label %41
-41:
-  %42 = shl nuw nsw i64 %2, 1
-  %43 = add nsw i64 %26, %42
-  %44 = inttoptr i64 %43 to ptr
-  %45 = load i32, ptr %44, align 4
-  %46 = lshr i32 %45, 1
-  %47 = icmp eq i32 %46, 0
-  br i1 %47, label %1667, label %48
-48:
-  %49 = zext nneg i32 %46 to i64
-  %50 = add i64 %43, 4
-  %51 = inttoptr i64 %50 to ptr
-  %52 = load i32, ptr %51, align 4
-  %53 = zext i32 %52 to i64
-  %54 = shl nuw nsw i64 %53, 1
-  %55 = shl nuw nsw i64 %49, 2
-  %56 = add i64 %26, 4
-  %57 = add i64 %56, %55
-  %58 = add i64 %57, %54
-  %59 = inttoptr i64 %58 to ptr
-  %60 = load i32, ptr %59, align 4
-  %61 = and i32 %60, 3
-  %62 = icmp eq i32 %61, 0
-  %63 = select i1 %62, i1 true, i1 %38
-  br i1 %63, label %1667, label %64
-64:
-  store i64 0, ptr %18, align 8
-  %65 = or disjoint i64 %42, 4
-  %66 = add i64 %26, %65
-  %67 = inttoptr i64 %66 to ptr
-  %68 = load i32, ptr %67, align 4
-  %69 = zext i32 %68 to i64
-  %70 = xor i64 %69, -7046029254386353131
-  %71 = xor i64 %3, -2960836687051489901
-  %72 = zext i64 %70 to i128
-  %73 = zext i64 %71 to i128
-  %74 = mul nuw i128 %72, %73
-  %75 = lshr i128 %74, 64
-  %76 = xor i128 %75, %74
-  %77 = trunc i128 %76 to i64
-  %78 = add i64 %26, 472
-  %79 = inttoptr i64 %78 to ptr
-  %80 = load i64, ptr %79, align 8
-  %81 = add nsw i64 %1, 44802560
-  %82 = add nsw i64 %80, -16
-  %83 = and i64 %82, %77
-  %84 = add nsw i64 %83, %81
-  %85 = inttoptr i64 %84 to ptr
-  %86 = load i64, ptr %85, align 8
-  %87 = shl i64 %3, 32
-  %88 = or disjoint i64 %87, %69
-  %89 = icmp eq i64 %86, %88
-  br i1 %89, label %583, label %589
-90:
-  %91 = phi i64 [ 0, %93 ], [ %540, %532 ]
-  %92 = icmp eq i64 %1100, %1080
-  br i1 %92, label %542, label %1097
-93:
-  %94 = icmp slt i64 %1098, 1
-  br i1 %94, label %90, label %95
-95:
-  %96 = add i64 %1082, %1101
-  %97 = inttoptr i64 %96 to ptr
-  br label %1103
-98:
-  %99 = add i64 %1116, 4
-  %100 = inttoptr i64 %99 to ptr
-  %101 = load i32, ptr %100, align 4
-  %102 = zext i32 %101 to i64
-  %103 = shl nuw nsw i64 %102, 1
-  %104 = shl i64 %147, 2
-  %105 = add i64 %1114, 8
-  %106 = add i64 %105, %104
-  %107 = add i64 %106, %103
-  %108 = inttoptr i64 %107 to ptr
-  %109 = load i32, ptr %108, align 4
-  br label %110
-110:
-  %111 = phi i32 [ %109, %98 ], [ %1113, %146 ]
-  %112 = zext i32 %111 to i64
-  %113 = add i64 %1114, %65
-  %114 = inttoptr i64 %113 to ptr
-  %115 = load i32, ptr %114, align 4
-  %116 = zext i32 %115 to i64
-  store i64 0, ptr %15, align 8
-  call fastcc void @11(ptr %15, i64 %1, i64 %116, i64 %112)
-  %117 = load i64, ptr %15, align 8
-  %118 = tail call i64 @llvm.smax.i64(i64 %117, i64 0)
-  %119 = load i64, ptr %24, align 8
-  %120 = shl i64 %118, 2
-  %121 = add i64 %1083, %119
-  %122 = add i64 %121, %120
-  %123 = inttoptr i64 %122 to ptr
-  %124 = load i32, ptr %123, align 4
-  %125 = zext i32 %124 to i64
-  %126 = add i64 %119, 376
-  %127 = inttoptr i64 %126 to ptr
-  %128 = load i64, ptr %127, align 8
-  %129 = icmp eq i64 %128, %1112
-  br i1 %129, label %1124, label %149
-130:
-  %131 = phi i64 [ 0, %1103 ], [ %144, %143 ]
-  %132 = shl nsw i64 %131, 2
-  %133 = add nsw i64 %1117, %132
-  %134 = inttoptr i64 %133 to ptr
-  %135 = load <8 x i32>, ptr %134, align 4
-  %136 = icmp eq <8 x i32> %135, %1123
-  %137 = bitcast <8 x i1> %136 to i8
-  %138 = icmp eq i8 %137, 0
-  br i1 %138, label %143, label %139
-139:
-  %140 = tail call i8 @llvm.cttz.i8(i8 %137, i1 true)
-  %141 = zext nneg i8 %140 to i64
-  %142 = or disjoint i64 %131, %141
-  br label %146
-143:
-  %144 = add nuw nsw i64 %131, 8
-  %145 = icmp samesign ult i64 %144, %1121
-  br i1 %145, label %130, label %146
-146:
-  %147 = phi i64 [ %142, %139 ], [ %144, %143 ]
-  %148 = icmp slt i64 %147, %1121
-  br i1 %148, label %98, label %110
-149:
-  %150 = and i64 %125, 3
-  %151 = icmp eq i64 %150, 0
-  br i1 %151, label %180, label %152
-152:
-  %153 = and i32 %124, 1
-  %154 = icmp ne i32 %153, 0
-  %155 = and i64 %125, 254
-  %156 = icmp samesign ult i64 %155, 6
-  %157 = select i1 %154, i1 true, i1 %156
-  br i1 %157, label %1124, label %158
-158:
-  %159 = add nsw i64 %119, %1115
-  %160 = add i64 %159, 4
-  %161 = inttoptr i64 %160 to ptr
-  %162 = load i32, ptr %161, align 4
-  %163 = zext i32 %162 to i64
-  %164 = shl nuw nsw i64 %163, 1
-  %165 = add nsw i64 %164, %119
-  %166 = add nsw i64 %165, 8
-  %167 = inttoptr i64 %165 to ptr
-  %168 = load i32, ptr %167, align 4
-  %169 = lshr i32 %168, 1
-  %170 = zext nneg i32 %169 to i64
-  %171 = insertelement <8 x i32> poison, i32 %124, i64 0
-  %172 = shufflevector <8 x i32> %171, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %204
-173:
-  %174 = add nsw i64 %159, 8
-  %175 = shl i64 %221, 2
-  %176 = add i64 %174, %175
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load i32, ptr %177, align 4
-  %179 = zext i32 %178 to i64
-  br label %223
-180:
-  %181 = xor i64 %125, -7046029254386353131
-  %182 = xor i64 %1112, -2960836687051489901
-  %183 = zext i64 %181 to i128
-  %184 = zext i64 %182 to i128
-  %185 = mul nuw i128 %183, %184
-  %186 = lshr i128 %185, 64
-  %187 = xor i128 %186, %185
-  %188 = trunc i128 %187 to i64
-  %189 = add i64 %119, 464
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load i64, ptr %190, align 8
-  %192 = add nsw i64 %191, -16
-  %193 = and i64 %192, %188
-  %194 = add nsw i64 %1084, %193
-  %195 = inttoptr i64 %194 to ptr
-  %196 = load i64, ptr %195, align 8
-  %197 = shl nuw i64 %1112, 32
-  %198 = or disjoint i64 %197, %125
-  %199 = icmp eq i64 %196, %198
-  br i1 %199, label %200, label %226
-200:
-  %201 = add i64 %194, 8
-  %202 = inttoptr i64 %201 to ptr
-  %203 = load i64, ptr %202, align 8
-  br label %223
-204:
-  %205 = phi i64 [ 0, %158 ], [ %218, %217 ]
-  %206 = shl nsw i64 %205, 2
-  %207 = add nsw i64 %166, %206
-  %208 = inttoptr i64 %207 to ptr
-  %209 = load <8 x i32>, ptr %208, align 4
-  %210 = icmp eq <8 x i32> %209, %172
-  %211 = bitcast <8 x i1> %210 to i8
-  %212 = icmp eq i8 %211, 0
-  br i1 %212, label %217, label %213
-213:
-  %214 = tail call i8 @llvm.cttz.i8(i8 %211, i1 true)
-  %215 = zext nneg i8 %214 to i64
-  %216 = or disjoint i64 %205, %215
-  br label %220
-217:
-  %218 = add nuw nsw i64 %205, 8
-  %219 = icmp samesign ult i64 %218, %170
-  br i1 %219, label %204, label %220
-220:
-  %221 = phi i64 [ %216, %213 ], [ %218, %217 ]
-  %222 = icmp slt i64 %221, %170
-  br i1 %222, label %173, label %223
-223:
-  %224 = phi i64 [ %203, %200 ], [ %125, %220 ], [ %179, %173 ]
-  %225 = icmp eq i64 %224, 0
-  br i1 %225, label %226, label %1124
-226:
-  store i64 0, ptr %14, align 8
-  call fastcc void @10(ptr %14, i64 %1, i64 %125, i64 %1112)
-  %227 = load i64, ptr %14, align 8
-  br label %1124
-228:
-  br i1 %36, label %529, label %229
-229:
-  %230 = load i64, ptr %1048, align 8
-  %231 = icmp eq i64 %1125, %1105
-  br i1 %231, label %232, label %233
-232:
-  store i64 %230, ptr %1048, align 8
-  br label %532
-233:
-  %234 = phi i64 [ %426, %454 ], [ %230, %229 ]
-  %235 = phi i64 [ %459, %454 ], [ %1125, %229 ]
-  %236 = phi i64 [ %462, %454 ], [ %1105, %229 ]
-  %237 = and i64 %236, 1
-  %238 = and i64 %237, %235
-  %239 = icmp eq i64 %238, 0
-  br i1 %239, label %246, label %240
-240:
-  %241 = shl i64 %235, 32
-  %242 = ashr i64 %241, 33
-  %243 = shl i64 %236, 32
-  %244 = ashr i64 %243, 33
-  %245 = sub nsw i64 %242, %244
-  br label %526
-246:
-  %247 = and i64 %235, 1
-  %248 = icmp ne i64 %247, 0
-  %249 = and i64 %235, 255
-  %250 = icmp eq i64 %249, 10
-  %251 = or i1 %248, %250
-  %252 = and i64 %235, 2
-  %253 = icmp eq i64 %252, 0
-  %254 = and i64 %235, 4
-  %255 = select i1 %253, i64 %254, i64 %249
-  %256 = select i1 %251, i64 1, i64 %255
-  %257 = icmp ne i64 %237, 0
-  %258 = and i64 %236, 255
-  %259 = icmp eq i64 %258, 10
-  %260 = or i1 %257, %259
-  %261 = and i64 %236, 2
-  %262 = icmp eq i64 %261, 0
-  %263 = and i64 %236, 4
-  %264 = select i1 %262, i64 %263, i64 %258
-  %265 = select i1 %260, i64 1, i64 %264
-  %266 = icmp ne i64 %256, %265
-  %267 = icmp eq i64 %256, 1
-  %268 = or i1 %267, %266
-  br i1 %268, label %269, label %320
-269:
-  %270 = icmp eq i64 %256, %265
-  %271 = icmp eq i64 %256, 14
-  %272 = or i1 %271, %270
-  %273 = icmp eq i64 %265, 14
-  %274 = or i1 %273, %272
-  br i1 %274, label %277, label %275
-275:
-  %276 = or i64 %234, 1
-  store i64 %276, ptr %1048, align 8
-  br label %277
-277:
-  %278 = phi i64 [ %234, %269 ], [ %276, %275 ]
-  br i1 %267, label %284, label %279
-279:
-  %280 = icmp samesign ult i64 %256, 7
-  br i1 %280, label %281, label %284
-281:
-  %282 = getelementptr inbounds nuw i64, ptr @0, i64 %256
-  %283 = load i64, ptr %282, align 8
-  br label %284
-284:
-  %285 = phi i64 [ %283, %281 ], [ 2, %277 ], [ 0, %279 ]
-  %286 = icmp eq i64 %265, 1
-  br i1 %286, label %469, label %464
-287:
-  br i1 %267, label %293, label %288
-288:
-  %289 = icmp samesign ult i64 %256, 7
-  br i1 %289, label %290, label %293
-290:
-  %291 = getelementptr inbounds nuw i64, ptr @0, i64 %256
-  %292 = load i64, ptr %291, align 8
-  br label %293
-293:
-  %294 = phi i64 [ %292, %290 ], [ 2, %287 ], [ 0, %288 ]
-  br i1 %286, label %477, label %472
-295:
-  br i1 %267, label %317, label %320
-296:
-  %297 = shl i64 %235, 32
-  %298 = ashr i64 %297, 33
-  br label %318
-299:
-  %300 = ashr i64 %235, 32
-  %301 = icmp eq i64 %300, 0
-  br i1 %301, label %302, label %318
-302:
-  %303 = load i64, ptr %24, align 8
-  %304 = add i64 %303, 200
-  %305 = inttoptr i64 %304 to ptr
-  %306 = load i64, ptr %305, align 8
-  %307 = lshr i64 %235, 8
-  %308 = xor i64 %307, -1
-  %309 = shl nsw i64 %308, 3
-  %310 = add i64 %306, %309
-  %311 = inttoptr i64 %310 to ptr
-  %312 = load i64, ptr %311, align 8
-  %313 = add nsw i64 %312, 40
-  %314 = inttoptr i64 %313 to ptr
-  %315 = load i32, ptr %314, align 4
-  %316 = sext i32 %315 to i64
-  br label %318
-317:
-  br i1 %248, label %296, label %299
-318:
-  %319 = phi i64 [ %298, %296 ], [ %316, %302 ], [ %300, %299 ]
-  br i1 %257, label %480, label %483
-320:
-  %321 = phi i64 [ %278, %295 ], [ %234, %246 ]
-  br i1 %253, label %324, label %322
-322:
-  %323 = sub nsw i64 %235, %236
-  br label %526
-324:
-  %325 = icmp eq i64 %256, 4
-  %326 = load i64, ptr %24, align 8
-  %327 = shl nsw i64 %235, 1
-  br i1 %325, label %330, label %328
-328:
-  %329 = shl nsw i64 %236, 1
-  br label %423
-330:
-  %331 = add i64 %326, 4
-  %332 = add i64 %331, %327
-  %333 = inttoptr i64 %332 to ptr
-  %334 = load i32, ptr %333, align 4
-  %335 = shl nsw i64 %236, 1
-  %336 = add i64 %331, %335
-  %337 = inttoptr i64 %336 to ptr
-  %338 = load i32, ptr %337, align 4
-  %339 = icmp eq i32 %334, %338
-  br i1 %339, label %423, label %340
-340:
-  %341 = add nsw i64 %326, %327
-  %342 = add i64 %341, 4
-  %343 = inttoptr i64 %342 to ptr
-  %344 = load i32, ptr %343, align 4
-  %345 = zext i32 %344 to i64
-  %346 = shl nuw nsw i64 %345, 1
-  %347 = add nsw i64 %346, %326
-  %348 = add i64 %347, 4
-  %349 = inttoptr i64 %348 to ptr
-  %350 = load i32, ptr %349, align 4
-  %351 = add nsw i64 %326, %335
-  %352 = add i64 %351, 4
-  %353 = inttoptr i64 %352 to ptr
-  %354 = load i32, ptr %353, align 4
-  %355 = zext i32 %354 to i64
-  %356 = shl nuw nsw i64 %355, 1
-  %357 = add nsw i64 %356, %326
-  %358 = add i64 %357, 4
-  %359 = inttoptr i64 %358 to ptr
-  %360 = load i32, ptr %359, align 4
-  %361 = icmp eq i32 %360, 6
-  %362 = icmp eq i32 %350, 6
-  %363 = and i1 %362, %361
-  br i1 %363, label %423, label %364
-364:
-  %365 = inttoptr i64 %357 to ptr
-  %366 = load i32, ptr %365, align 4
-  %367 = icmp ult i32 %366, 2
-  br i1 %367, label %392, label %368
-368:
-  %369 = and i64 %235, 5
-  %370 = icmp eq i64 %369, 4
-  br i1 %370, label %371, label %385
-371:
-  %372 = inttoptr i64 %341 to ptr
-  %373 = load i32, ptr %372, align 4
-  %374 = and i32 %373, 1
-  %375 = icmp eq i32 %374, 0
-  br i1 %375, label %385, label %376
-376:
-  %377 = xor i32 %373, %366
-  %378 = icmp ult i32 %377, 2
-  br i1 %378, label %379, label %392
-379:
-  %380 = add nsw i64 %357, 8
-  %381 = inttoptr i64 %380 to ptr
-  %382 = load i32, ptr %381, align 4
-  %383 = and i32 %382, 1
-  %384 = icmp eq i32 %383, 0
-  br i1 %384, label %420, label %392
-385:
-  %386 = add nsw i64 %347, 8
-  %387 = inttoptr i64 %386 to ptr
-  %388 = load i32, ptr %387, align 4
-  %389 = and i32 %388, 255
-  %390 = icmp ne i32 %389, 6
-  %391 = or i1 %361, %390
-  br i1 %391, label %392, label %420
-392:
-  %393 = inttoptr i64 %347 to ptr
-  %394 = load i32, ptr %393, align 4
-  %395 = icmp ult i32 %394, 2
-  br i1 %395, label %423, label %396
-396:
-  %397 = and i64 %236, 7
-  %398 = icmp eq i64 %397, 4
-  br i1 %398, label %399, label %413
-399:
-  %400 = inttoptr i64 %351 to ptr
-  %401 = load i32, ptr %400, align 4
-  %402 = and i32 %401, 1
-  %403 = icmp eq i32 %402, 0
-  br i1 %403, label %413, label %404
-404:
-  %405 = xor i32 %401, %394
-  %406 = icmp ult i32 %405, 2
-  br i1 %406, label %407, label %423
-407:
-  %408 = add nsw i64 %347, 8
-  %409 = inttoptr i64 %408 to ptr
-  %410 = load i32, ptr %409, align 4
-  %411 = and i32 %410, 1
-  %412 = icmp eq i32 %411, 0
-  br i1 %412, label %420, label %423
-413:
-  %414 = add nsw i64 %357, 8
-  %415 = inttoptr i64 %414 to ptr
-  %416 = load i32, ptr %415, align 4
-  %417 = and i32 %416, 255
-  %418 = icmp eq i32 %417, 6
-  br i1 %418, label %419, label %423
-419:
-  br i1 %362, label %423, label %420
-420:
-  %421 = or i64 %321, 1
-  store i64 %421, ptr %1048, align 8
-  %422 = load i64, ptr %24, align 8
-  br label %423
-423:
-  %424 = phi i64 [ %329, %328 ], [ %335, %413 ], [ %335, %392 ], [ %335, %404 ], [ %335, %340 ], [ %335, %419 ], [ %335, %420 ], [ %335, %330 ], [ %335, %407 ]
-  %425 = phi i64 [ %326, %328 ], [ %326, %413 ], [ %326, %392 ], [ %326, %404 ], [ %326, %340 ], [ %326, %419 ], [ %422, %420 ], [ %326, %330 ], [ %326, %407 ]
-  %426 = phi i64 [ %321, %328 ], [ %321, %413 ], [ %321, %392 ], [ %321, %404 ], [ %321, %340 ], [ %321, %419 ], [ %421, %420 ], [ %321, %330 ], [ %321, %407 ]
-  %427 = phi i1 [ false, %328 ], [ true, %413 ], [ true, %392 ], [ true, %404 ], [ true, %340 ], [ true, %419 ], [ true, %420 ], [ false, %330 ], [ true, %407 ]
-  %428 = add nsw i64 %425, %327
-  %429 = inttoptr i64 %428 to ptr
-  %430 = load i32, ptr %429, align 4
-  %431 = lshr i32 %430, 1
-  %432 = zext nneg i32 %431 to i64
-  %433 = add nsw i64 %425, %424
-  %434 = inttoptr i64 %433 to ptr
-  %435 = load i32, ptr %434, align 4
-  %436 = lshr i32 %435, 1
-  %437 = icmp eq i32 %431, %436
-  br i1 %437, label %441, label %438
-438:
-  %439 = zext nneg i32 %436 to i64
-  %440 = sub nsw i64 %432, %439
-  br label %526
-441:
-  br i1 %427, label %442, label %445
-442:
-  %443 = add i64 %428, 4
-  %444 = add i64 %433, 4
-  br label %454
-445:
-  %446 = add nsw i64 %428, 8
-  %447 = add nsw i64 %433, 8
-  br label %504
-448:
-  %449 = sub nsw i64 %235, %236
-  br label %526
-450:
-  %451 = shl i64 %524, 2
-  %452 = add i64 %451, %446
-  %453 = add i64 %451, %447
-  br label %454
-454:
-  %455 = phi i64 [ %444, %442 ], [ %453, %450 ]
-  %456 = phi i64 [ %443, %442 ], [ %452, %450 ]
-  %457 = inttoptr i64 %456 to ptr
-  %458 = load i32, ptr %457, align 4
-  %459 = zext i32 %458 to i64
-  %460 = inttoptr i64 %455 to ptr
-  %461 = load i32, ptr %460, align 4
-  %462 = zext i32 %461 to i64
-  %463 = icmp eq i32 %458, %461
-  br i1 %463, label %232, label %233
-464:
-  %465 = icmp samesign ult i64 %265, 7
-  br i1 %465, label %466, label %469
-466:
-  %467 = getelementptr inbounds nuw i64, ptr @0, i64 %265
-  %468 = load i64, ptr %467, align 8
-  br label %469
-469:
-  %470 = phi i64 [ %468, %466 ], [ 2, %284 ], [ 0, %464 ]
-  %471 = icmp eq i64 %285, %470
-  br i1 %471, label %295, label %287
-472:
-  %473 = icmp samesign ult i64 %265, 7
-  br i1 %473, label %474, label %477
-474:
-  %475 = getelementptr inbounds nuw i64, ptr @1, i64 %265
-  %476 = load i64, ptr %475, align 8
-  br label %477
-477:
-  %478 = phi i64 [ %476, %474 ], [ -2, %293 ], [ 0, %472 ]
-  %479 = add nsw i64 %478, %294
-  br label %526
-480:
-  %481 = shl i64 %236, 32
-  %482 = ashr i64 %481, 33
-  br label %501
-483:
-  %484 = ashr i64 %236, 32
-  %485 = icmp eq i64 %484, 0
-  br i1 %485, label %486, label %501
-486:
-  %487 = load i64, ptr %24, align 8
-  %488 = add i64 %487, 200
-  %489 = inttoptr i64 %488 to ptr
-  %490 = load i64, ptr %489, align 8
-  %491 = lshr i64 %236, 8
-  %492 = xor i64 %491, -1
-  %493 = shl nsw i64 %492, 3
-  %494 = add i64 %490, %493
-  %495 = inttoptr i64 %494 to ptr
-  %496 = load i64, ptr %495, align 8
-  %497 = add nsw i64 %496, 40
-  %498 = inttoptr i64 %497 to ptr
-  %499 = load i32, ptr %498, align 4
-  %500 = sext i32 %499 to i64
-  br label %501
-501:
-  %502 = phi i64 [ %482, %480 ], [ %500, %486 ], [ %484, %483 ]
-  %503 = sub nsw i64 %319, %502
-  br label %526
-504:
-  %505 = phi i64 [ 0, %445 ], [ %521, %520 ]
-  %506 = shl nsw i64 %505, 2
-  %507 = add nsw i64 %506, %446
-  %508 = add nsw i64 %506, %447
-  %509 = inttoptr i64 %507 to ptr
-  %510 = load <8 x i32>, ptr %509, align 4
-  %511 = inttoptr i64 %508 to ptr
-  %512 = load <8 x i32>, ptr %511, align 4
-  %513 = icmp ne <8 x i32> %510, %512
-  %514 = bitcast <8 x i1> %513 to i8
-  %515 = icmp eq i8 %514, 0
-  br i1 %515, label %520, label %516
-516:
-  %517 = tail call i8 @llvm.cttz.i8(i8 %514, i1 true)
-  %518 = zext nneg i8 %517 to i64
-  %519 = or disjoint i64 %505, %518
-  br label %523
-520:
-  %521 = add nuw nsw i64 %505, 8
-  %522 = icmp samesign ult i64 %521, %432
-  br i1 %522, label %504, label %523
-523:
-  %524 = phi i64 [ %519, %516 ], [ %521, %520 ]
-  %525 = icmp slt i64 %524, %432
-  br i1 %525, label %450, label %448
-526:
-  %527 = phi i64 [ %245, %240 ], [ %479, %477 ], [ %503, %501 ], [ %323, %322 ], [ %440, %438 ], [ %449, %448 ]
-  store i64 %230, ptr %1048, align 8
-  %528 = icmp sgt i64 %527, -1
-  br i1 %528, label %532, label %531
-529:
-  %530 = icmp slt i64 %1125, %1105
-  br i1 %530, label %531, label %532
-531:
-  br label %532
-532:
-  %533 = phi i64 [ %1125, %531 ], [ %1105, %529 ], [ %1105, %526 ], [ %1105, %232 ]
-  %534 = phi i64 [ 0, %531 ], [ %1104, %529 ], [ %1104, %526 ], [ %1104, %232 ]
-  %535 = shl i64 %534, 2
-  %536 = add i64 %535, %1058
-  %537 = inttoptr i64 %536 to ptr
-  store i32 %1111, ptr %537, align 4
-  %538 = icmp eq i64 %1125, %533
-  %539 = zext i1 %538 to i64
-  %540 = add nsw i64 %534, %539
-  %541 = icmp eq i64 %1107, %1098
-  br i1 %541, label %90, label %1103
-542:
-  %543 = phi i64 [ 1, %1097 ], [ %91, %90 ]
-  %544 = load i64, ptr %24, align 8
-  br label %545
-545:
-  %546 = phi i64 [ %1073, %1070 ], [ %544, %542 ]
-  %547 = phi i64 [ %1065, %1070 ], [ %543, %542 ]
-  %548 = inttoptr i64 %1058 to ptr
-  %549 = load i32, ptr %548, align 4
-  %550 = zext i32 %549 to i64
-  %551 = add i64 %546, 376
-  %552 = inttoptr i64 %551 to ptr
-  %553 = load i64, ptr %552, align 8
-  %554 = icmp eq i64 %553, %550
-  br i1 %554, label %1127, label %555
-555:
-  %556 = xor i64 %2, -7046029254386353131
-  %557 = xor i64 %550, -2960836687051489901
-  %558 = zext i64 %556 to i128
-  %559 = zext i64 %557 to i128
-  %560 = mul nuw i128 %559, %558
-  %561 = lshr i128 %560, 64
-  %562 = xor i128 %561, %560
-  %563 = trunc i128 %562 to i64
-  %564 = add i64 %546, 464
-  %565 = inttoptr i64 %564 to ptr
-  %566 = load i64, ptr %565, align 8
-  %567 = add nsw i64 %1, 36413952
-  %568 = add nsw i64 %566, -16
-  %569 = and i64 %568, %563
-  %570 = add nsw i64 %567, %569
-  %571 = inttoptr i64 %570 to ptr
-  %572 = load i64, ptr %571, align 8
-  %573 = shl nuw i64 %550, 32
-  %574 = or disjoint i64 %573, %2
-  %575 = icmp eq i64 %572, %574
-  br i1 %575, label %576, label %581
-576:
-  %577 = add i64 %570, 8
-  %578 = inttoptr i64 %577 to ptr
-  %579 = load i64, ptr %578, align 8
-  %580 = icmp eq i64 %579, 0
-  br i1 %580, label %581, label %1127
-581:
-  store i64 0, ptr %13, align 8
-  call fastcc void @10(ptr %13, i64 %1, i64 %2, i64 %550)
-  %582 = load i64, ptr %13, align 8
-  br label %1127
-583:
-  %584 = add i64 %84, 8
-  %585 = inttoptr i64 %584 to ptr
-  %586 = load i64, ptr %585, align 8
-  %587 = add i64 %1, 40
-  %588 = inttoptr i64 %587 to ptr
-  br label %1047
-589:
-  store i64 0, ptr %17, align 8
-  %590 = add i64 %1, 48
-  %591 = inttoptr i64 %590 to ptr
-  %592 = load i64, ptr %591, align 8
-  %593 = lshr i32 %29, 1
-  %594 = icmp eq i32 %593, 0
-  br i1 %594, label %930, label %595
-595:
-  %596 = zext nneg i32 %593 to i64
-  %597 = add i64 %25, 8
-  %598 = and i64 %69, 3
-  %599 = icmp eq i64 %598, 0
-  %600 = and i32 %68, 1
-  %601 = icmp ne i32 %600, 0
-  %602 = and i64 %69, 254
-  %603 = icmp samesign ult i64 %602, 6
-  %604 = select i1 %601, i1 true, i1 %603
-  %605 = insertelement <8 x i32> poison, i32 %68, i64 0
-  %606 = shufflevector <8 x i32> %605, <8 x i32> poison, <8 x i32> zeroinitializer
-  %607 = add nsw i64 %1, 36413952
-  %608 = add i64 %1, 40
-  %609 = inttoptr i64 %608 to ptr
-  br label %942
-610:
-  br i1 %36, label %911, label %611
-611:
-  %612 = load i64, ptr %609, align 8
-  %613 = icmp eq i64 %1027, %943
-  br i1 %613, label %614, label %615
-614:
-  store i64 %612, ptr %609, align 8
-  br label %914
-615:
-  %616 = phi i64 [ %808, %836 ], [ %612, %611 ]
-  %617 = phi i64 [ %841, %836 ], [ %943, %611 ]
-  %618 = phi i64 [ %844, %836 ], [ %1027, %611 ]
-  %619 = and i64 %618, 1
-  %620 = and i64 %619, %617
-  %621 = icmp eq i64 %620, 0
-  br i1 %621, label %628, label %622
-622:
-  %623 = shl i64 %618, 32
-  %624 = ashr i64 %623, 33
-  %625 = shl i64 %617, 32
-  %626 = ashr i64 %625, 33
-  %627 = sub nsw i64 %624, %626
-  br label %908
-628:
-  %629 = icmp ne i64 %619, 0
-  %630 = and i64 %618, 255
-  %631 = icmp eq i64 %630, 10
-  %632 = or i1 %629, %631
-  %633 = and i64 %618, 2
-  %634 = icmp eq i64 %633, 0
-  %635 = and i64 %618, 4
-  %636 = select i1 %634, i64 %635, i64 %630
-  %637 = select i1 %632, i64 1, i64 %636
-  %638 = and i64 %617, 1
-  %639 = icmp ne i64 %638, 0
-  %640 = and i64 %617, 255
-  %641 = icmp eq i64 %640, 10
-  %642 = or i1 %639, %641
-  %643 = and i64 %617, 2
-  %644 = icmp eq i64 %643, 0
-  %645 = and i64 %617, 4
-  %646 = select i1 %644, i64 %645, i64 %640
-  %647 = select i1 %642, i64 1, i64 %646
-  %648 = icmp ne i64 %637, %647
-  %649 = icmp eq i64 %637, 1
-  %650 = or i1 %649, %648
-  br i1 %650, label %651, label %702
-651:
-  %652 = icmp eq i64 %637, %647
-  %653 = icmp eq i64 %637, 14
-  %654 = or i1 %653, %652
-  %655 = icmp eq i64 %647, 14
-  %656 = or i1 %655, %654
-  br i1 %656, label %659, label %657
-657:
-  %658 = or i64 %616, 1
-  store i64 %658, ptr %609, align 8
-  br label %659
-659:
-  %660 = phi i64 [ %616, %651 ], [ %658, %657 ]
-  br i1 %649, label %666, label %661
-661:
-  %662 = icmp samesign ult i64 %637, 7
-  br i1 %662, label %663, label %666
-663:
-  %664 = getelementptr inbounds nuw i64, ptr @0, i64 %637
-  %665 = load i64, ptr %664, align 8
-  br label %666
-666:
-  %667 = phi i64 [ %665, %663 ], [ 2, %659 ], [ 0, %661 ]
-  %668 = icmp eq i64 %647, 1
-  br i1 %668, label %851, label %846
-669:
-  br i1 %649, label %675, label %670
-670:
-  %671 = icmp samesign ult i64 %637, 7
-  br i1 %671, label %672, label %675
-672:
-  %673 = getelementptr inbounds nuw i64, ptr @0, i64 %637
-  %674 = load i64, ptr %673, align 8
-  br label %675
-675:
-  %676 = phi i64 [ %674, %672 ], [ 2, %669 ], [ 0, %670 ]
-  br i1 %668, label %859, label %854
-677:
-  br i1 %649, label %699, label %702
-678:
-  %679 = shl i64 %618, 32
-  %680 = ashr i64 %679, 33
-  br label %700
-681:
-  %682 = ashr i64 %618, 32
-  %683 = icmp eq i64 %682, 0
-  br i1 %683, label %684, label %700
-684:
-  %685 = load i64, ptr %24, align 8
-  %686 = add i64 %685, 200
-  %687 = inttoptr i64 %686 to ptr
-  %688 = load i64, ptr %687, align 8
-  %689 = lshr i64 %618, 8
-  %690 = xor i64 %689, -1
-  %691 = shl nsw i64 %690, 3
-  %692 = add i64 %688, %691
-  %693 = inttoptr i64 %692 to ptr
-  %694 = load i64, ptr %693, align 8
-  %695 = add nsw i64 %694, 40
-  %696 = inttoptr i64 %695 to ptr
-  %697 = load i32, ptr %696, align 4
-  %698 = sext i32 %697 to i64
-  br label %700
-699:
-  br i1 %629, label %678, label %681
-700:
-  %701 = phi i64 [ %680, %678 ], [ %698, %684 ], [ %682, %681 ]
-  br i1 %639, label %862, label %865
-702:
-  %703 = phi i64 [ %660, %677 ], [ %616, %628 ]
-  br i1 %634, label %706, label %704
-704:
-  %705 = sub nsw i64 %618, %617
-  br label %908
-706:
-  %707 = icmp eq i64 %637, 4
-  %708 = load i64, ptr %24, align 8
-  %709 = shl nsw i64 %618, 1
-  br i1 %707, label %712, label %710
-710:
-  %711 = shl nsw i64 %617, 1
-  br label %805
-712:
-  %713 = add i64 %708, 4
-  %714 = add i64 %713, %709
-  %715 = inttoptr i64 %714 to ptr
-  %716 = load i32, ptr %715, align 4
-  %717 = shl nsw i64 %617, 1
-  %718 = add i64 %713, %717
-  %719 = inttoptr i64 %718 to ptr
-  %720 = load i32, ptr %719, align 4
-  %721 = icmp eq i32 %716, %720
-  br i1 %721, label %805, label %722
-722:
-  %723 = add nsw i64 %708, %709
-  %724 = add i64 %723, 4
-  %725 = inttoptr i64 %724 to ptr
-  %726 = load i32, ptr %725, align 4
-  %727 = zext i32 %726 to i64
-  %728 = shl nuw nsw i64 %727, 1
-  %729 = add nsw i64 %728, %708
-  %730 = add i64 %729, 4
-  %731 = inttoptr i64 %730 to ptr
-  %732 = load i32, ptr %731, align 4
-  %733 = add nsw i64 %708, %717
-  %734 = add i64 %733, 4
-  %735 = inttoptr i64 %734 to ptr
-  %736 = load i32, ptr %735, align 4
-  %737 = zext i32 %736 to i64
-  %738 = shl nuw nsw i64 %737, 1
-  %739 = add nsw i64 %738, %708
-  %740 = add i64 %739, 4
-  %741 = inttoptr i64 %740 to ptr
-  %742 = load i32, ptr %741, align 4
-  %743 = icmp eq i32 %742, 6
-  %744 = icmp eq i32 %732, 6
-  %745 = and i1 %744, %743
-  br i1 %745, label %805, label %746
-746:
-  %747 = inttoptr i64 %739 to ptr
-  %748 = load i32, ptr %747, align 4
-  %749 = icmp ult i32 %748, 2
-  br i1 %749, label %774, label %750
-750:
-  %751 = and i64 %618, 5
-  %752 = icmp eq i64 %751, 4
-  br i1 %752, label %753, label %767
-753:
-  %754 = inttoptr i64 %723 to ptr
-  %755 = load i32, ptr %754, align 4
-  %756 = and i32 %755, 1
-  %757 = icmp eq i32 %756, 0
-  br i1 %757, label %767, label %758
-758:
-  %759 = xor i32 %755, %748
-  %760 = icmp ult i32 %759, 2
-  br i1 %760, label %761, label %774
-761:
-  %762 = add nsw i64 %739, 8
-  %763 = inttoptr i64 %762 to ptr
-  %764 = load i32, ptr %763, align 4
-  %765 = and i32 %764, 1
-  %766 = icmp eq i32 %765, 0
-  br i1 %766, label %802, label %774
-767:
-  %768 = add nsw i64 %729, 8
-  %769 = inttoptr i64 %768 to ptr
-  %770 = load i32, ptr %769, align 4
-  %771 = and i32 %770, 255
-  %772 = icmp ne i32 %771, 6
-  %773 = or i1 %743, %772
-  br i1 %773, label %774, label %802
-774:
-  %775 = inttoptr i64 %729 to ptr
-  %776 = load i32, ptr %775, align 4
-  %777 = icmp ult i32 %776, 2
-  br i1 %777, label %805, label %778
-778:
-  %779 = and i64 %617, 7
-  %780 = icmp eq i64 %779, 4
-  br i1 %780, label %781, label %795
-781:
-  %782 = inttoptr i64 %733 to ptr
-  %783 = load i32, ptr %782, align 4
-  %784 = and i32 %783, 1
-  %785 = icmp eq i32 %784, 0
-  br i1 %785, label %795, label %786
-786:
-  %787 = xor i32 %783, %776
-  %788 = icmp ult i32 %787, 2
-  br i1 %788, label %789, label %805
-789:
-  %790 = add nsw i64 %729, 8
-  %791 = inttoptr i64 %790 to ptr
-  %792 = load i32, ptr %791, align 4
-  %793 = and i32 %792, 1
-  %794 = icmp eq i32 %793, 0
-  br i1 %794, label %802, label %805
-795:
-  %796 = add nsw i64 %739, 8
-  %797 = inttoptr i64 %796 to ptr
-  %798 = load i32, ptr %797, align 4
-  %799 = and i32 %798, 255
-  %800 = icmp eq i32 %799, 6
-  br i1 %800, label %801, label %805
-801:
-  br i1 %744, label %805, label %802
-802:
-  %803 = or i64 %703, 1
-  store i64 %803, ptr %609, align 8
-  %804 = load i64, ptr %24, align 8
-  br label %805
-805:
-  %806 = phi i64 [ %711, %710 ], [ %717, %795 ], [ %717, %774 ], [ %717, %786 ], [ %717, %722 ], [ %717, %801 ], [ %717, %802 ], [ %717, %712 ], [ %717, %789 ]
-  %807 = phi i64 [ %708, %710 ], [ %708, %795 ], [ %708, %774 ], [ %708, %786 ], [ %708, %722 ], [ %708, %801 ], [ %804, %802 ], [ %708, %712 ], [ %708, %789 ]
-  %808 = phi i64 [ %703, %710 ], [ %703, %795 ], [ %703, %774 ], [ %703, %786 ], [ %703, %722 ], [ %703, %801 ], [ %803, %802 ], [ %703, %712 ], [ %703, %789 ]
-  %809 = phi i1 [ false, %710 ], [ true, %795 ], [ true, %774 ], [ true, %786 ], [ true, %722 ], [ true, %801 ], [ true, %802 ], [ false, %712 ], [ true, %789 ]
-  %810 = add nsw i64 %807, %709
-  %811 = inttoptr i64 %810 to ptr
-  %812 = load i32, ptr %811, align 4
-  %813 = lshr i32 %812, 1
-  %814 = zext nneg i32 %813 to i64
-  %815 = add nsw i64 %807, %806
-  %816 = inttoptr i64 %815 to ptr
-  %817 = load i32, ptr %816, align 4
-  %818 = lshr i32 %817, 1
-  %819 = icmp eq i32 %813, %818
-  br i1 %819, label %823, label %820
-820:
-  %821 = zext nneg i32 %818 to i64
-  %822 = sub nsw i64 %814, %821
-  br label %908
-823:
-  br i1 %809, label %824, label %827
-824:
-  %825 = add i64 %810, 4
-  %826 = add i64 %815, 4
-  br label %836
-827:
-  %828 = add nsw i64 %810, 8
-  %829 = add nsw i64 %815, 8
-  br label %886
-830:
-  %831 = sub nsw i64 %618, %617
-  br label %908
-832:
-  %833 = shl i64 %906, 2
-  %834 = add i64 %833, %828
-  %835 = add i64 %833, %829
-  br label %836
-836:
-  %837 = phi i64 [ %825, %824 ], [ %834, %832 ]
-  %838 = phi i64 [ %826, %824 ], [ %835, %832 ]
-  %839 = inttoptr i64 %838 to ptr
-  %840 = load i32, ptr %839, align 4
-  %841 = zext i32 %840 to i64
-  %842 = inttoptr i64 %837 to ptr
-  %843 = load i32, ptr %842, align 4
-  %844 = zext i32 %843 to i64
-  %845 = icmp eq i32 %843, %840
-  br i1 %845, label %614, label %615
-846:
-  %847 = icmp samesign ult i64 %647, 7
-  br i1 %847, label %848, label %851
-848:
-  %849 = getelementptr inbounds nuw i64, ptr @0, i64 %647
-  %850 = load i64, ptr %849, align 8
-  br label %851
-851:
-  %852 = phi i64 [ %850, %848 ], [ 2, %666 ], [ 0, %846 ]
-  %853 = icmp eq i64 %667, %852
-  br i1 %853, label %677, label %669
-854:
-  %855 = icmp samesign ult i64 %647, 7
-  br i1 %855, label %856, label %859
-856:
-  %857 = getelementptr inbounds nuw i64, ptr @1, i64 %647
-  %858 = load i64, ptr %857, align 8
-  br label %859
-859:
-  %860 = phi i64 [ %858, %856 ], [ -2, %675 ], [ 0, %854 ]
-  %861 = add nsw i64 %860, %676
-  br label %908
-862:
-  %863 = shl i64 %617, 32
-  %864 = ashr i64 %863, 33
-  br label %883
-865:
-  %866 = ashr i64 %617, 32
-  %867 = icmp eq i64 %866, 0
-  br i1 %867, label %868, label %883
-868:
-  %869 = load i64, ptr %24, align 8
-  %870 = add i64 %869, 200
-  %871 = inttoptr i64 %870 to ptr
-  %872 = load i64, ptr %871, align 8
-  %873 = lshr i64 %617, 8
-  %874 = xor i64 %873, -1
-  %875 = shl nsw i64 %874, 3
-  %876 = add i64 %872, %875
-  %877 = inttoptr i64 %876 to ptr
-  %878 = load i64, ptr %877, align 8
-  %879 = add nsw i64 %878, 40
-  %880 = inttoptr i64 %879 to ptr
-  %881 = load i32, ptr %880, align 4
-  %882 = sext i32 %881 to i64
-  br label %883
-883:
-  %884 = phi i64 [ %864, %862 ], [ %882, %868 ], [ %866, %865 ]
-  %885 = sub nsw i64 %701, %884
-  br label %908
-886:
-  %887 = phi i64 [ 0, %827 ], [ %903, %902 ]
-  %888 = shl nsw i64 %887, 2
-  %889 = add nsw i64 %888, %828
-  %890 = add nsw i64 %888, %829
-  %891 = inttoptr i64 %889 to ptr
-  %892 = load <8 x i32>, ptr %891, align 4
-  %893 = inttoptr i64 %890 to ptr
-  %894 = load <8 x i32>, ptr %893, align 4
-  %895 = icmp ne <8 x i32> %892, %894
-  %896 = bitcast <8 x i1> %895 to i8
-  %897 = icmp eq i8 %896, 0
-  br i1 %897, label %902, label %898
-898:
-  %899 = tail call i8 @llvm.cttz.i8(i8 %896, i1 true)
-  %900 = zext nneg i8 %899 to i64
-  %901 = or disjoint i64 %887, %900
-  br label %905
-902:
-  %903 = add nuw nsw i64 %887, 8
-  %904 = icmp samesign ult i64 %903, %814
-  br i1 %904, label %886, label %905
-905:
-  %906 = phi i64 [ %901, %898 ], [ %903, %902 ]
-  %907 = icmp slt i64 %906, %814
-  br i1 %907, label %832, label %830
-908:
-  %909 = phi i64 [ %627, %622 ], [ %861, %859 ], [ %885, %883 ], [ %705, %704 ], [ %822, %820 ], [ %831, %830 ]
-  store i64 %612, ptr %609, align 8
-  %910 = icmp sgt i64 %909, -1
-  br i1 %910, label %914, label %913
-911:
-  %912 = icmp slt i64 %1027, %943
-  br i1 %912, label %913, label %914
-913:
-  store i64 %592, ptr %591, align 8
-  br label %914
-914:
-  %915 = phi i64 [ %1027, %913 ], [ %943, %911 ], [ %943, %908 ], [ %943, %614 ]
-  %916 = icmp eq i64 %1027, %915
-  br i1 %916, label %917, label %940
-917:
-  %918 = load i64, ptr %591, align 8
-  %919 = inttoptr i64 %918 to ptr
-  store i32 %951, ptr %919, align 4
-  %920 = add nsw i64 %918, 4
-  store i64 %920, ptr %591, align 8
-  br label %940
-921:
-  %922 = load i64, ptr %591, align 8
-  %923 = load i64, ptr %24, align 8
-  %924 = add nsw i64 %923, %25
-  %925 = inttoptr i64 %924 to ptr
-  %926 = load i32, ptr %925, align 4
-  %927 = lshr i32 %926, 1
-  %928 = zext nneg i32 %927 to i64
-  %929 = shl nuw nsw i64 %928, 2
-  br label %930
-930:
-  %931 = phi i64 [ %929, %921 ], [ 0, %589 ]
-  %932 = phi i64 [ %922, %921 ], [ %592, %589 ]
-  %933 = phi i64 [ %915, %921 ], [ 0, %589 ]
-  %934 = sub nsw i64 %932, %592
-  %935 = icmp eq i64 %934, %931
-  br i1 %935, label %936, label %937
-936:
-  store i64 %592, ptr %591, align 8
-  br label %1029
-937:
-  store i64 0, ptr %17, align 8
-  call fastcc void @6(ptr %17, i64 %1, i64 %592, i64 0)
-  %938 = load i64, ptr %17, align 8
-  %939 = shl i64 %938, 32
-  br label %1029
-940:
-  %941 = icmp eq i64 %945, %596
-  br i1 %941, label %921, label %942
-942:
-  %943 = phi i64 [ 0, %595 ], [ %915, %940 ]
-  %944 = phi i64 [ 0, %595 ], [ %945, %940 ]
-  %945 = add nuw nsw i64 %944, 1
-  %946 = load i64, ptr %24, align 8
-  %947 = shl i64 %944, 2
-  %948 = add i64 %597, %947
-  %949 = add i64 %948, %946
-  %950 = inttoptr i64 %949 to ptr
-  %951 = load i32, ptr %950, align 4
-  %952 = zext i32 %951 to i64
-  store i64 0, ptr %16, align 8
-  %953 = add i64 %946, 376
-  %954 = inttoptr i64 %953 to ptr
-  %955 = load i64, ptr %954, align 8
-  %956 = icmp eq i64 %955, %952
-  br i1 %956, label %1026, label %957
-957:
-  br i1 %599, label %980, label %958
-958:
-  br i1 %604, label %1026, label %959
-959:
-  %960 = shl nuw nsw i64 %952, 1
-  %961 = add nsw i64 %960, %946
-  %962 = add i64 %961, 4
-  %963 = inttoptr i64 %962 to ptr
-  %964 = load i32, ptr %963, align 4
-  %965 = zext i32 %964 to i64
-  %966 = shl nuw nsw i64 %965, 1
-  %967 = add nsw i64 %966, %946
-  %968 = add nsw i64 %967, 8
-  %969 = inttoptr i64 %967 to ptr
-  %970 = load i32, ptr %969, align 4
-  %971 = lshr i32 %970, 1
-  %972 = zext nneg i32 %971 to i64
-  br label %1002
-973:
-  %974 = add nsw i64 %961, 8
-  %975 = shl i64 %1019, 2
-  %976 = add i64 %974, %975
-  %977 = inttoptr i64 %976 to ptr
-  %978 = load i32, ptr %977, align 4
-  %979 = zext i32 %978 to i64
-  br label %1021
-980:
-  %981 = xor i64 %952, -2960836687051489901
-  %982 = zext i64 %981 to i128
-  %983 = mul nuw i128 %982, %72
-  %984 = lshr i128 %983, 64
-  %985 = xor i128 %984, %983
-  %986 = trunc i128 %985 to i64
-  %987 = add i64 %946, 464
-  %988 = inttoptr i64 %987 to ptr
-  %989 = load i64, ptr %988, align 8
-  %990 = add nsw i64 %989, -16
-  %991 = and i64 %990, %986
-  %992 = add nsw i64 %607, %991
-  %993 = inttoptr i64 %992 to ptr
-  %994 = load i64, ptr %993, align 8
-  %995 = shl nuw i64 %952, 32
-  %996 = or disjoint i64 %995, %69
-  %997 = icmp eq i64 %994, %996
-  br i1 %997, label %998, label %1024
-998:
-  %999 = add i64 %992, 8
-  %1000 = inttoptr i64 %999 to ptr
-  %1001 = load i64, ptr %1000, align 8
-  br label %1021
-1002:
-  %1003 = phi i64 [ 0, %959 ], [ %1016, %1015 ]
-  %1004 = shl nsw i64 %1003, 2
-  %1005 = add nsw i64 %968, %1004
-  %1006 = inttoptr i64 %1005 to ptr
-  %1007 = load <8 x i32>, ptr %1006, align 4
-  %1008 = icmp eq <8 x i32> %1007, %606
-  %1009 = bitcast <8 x i1> %1008 to i8
-  %1010 = icmp eq i8 %1009, 0
-  br i1 %1010, label %1015, label %1011
-1011:
-  %1012 = tail call i8 @llvm.cttz.i8(i8 %1009, i1 true)
-  %1013 = zext nneg i8 %1012 to i64
-  %1014 = or disjoint i64 %1003, %1013
-  br label %1018
-1015:
-  %1016 = add nuw nsw i64 %1003, 8
-  %1017 = icmp samesign ult i64 %1016, %972
-  br i1 %1017, label %1002, label %1018
-1018:
-  %1019 = phi i64 [ %1014, %1011 ], [ %1016, %1015 ]
-  %1020 = icmp slt i64 %1019, %972
-  br i1 %1020, label %973, label %1021
-1021:
-  %1022 = phi i64 [ %1001, %998 ], [ %69, %1018 ], [ %979, %973 ]
-  %1023 = icmp eq i64 %1022, 0
-  br i1 %1023, label %1024, label %1026
-1024:
-  call fastcc void @10(ptr %16, i64 %1, i64 %69, i64 %952)
-  %1025 = load i64, ptr %16, align 8
-  br label %1026
-1026:
-  %1027 = phi i64 [ %69, %942 ], [ %1022, %1021 ], [ %1025, %1024 ], [ %69, %958 ]
-  %1028 = icmp eq i64 %944, 0
-  br i1 %1028, label %913, label %610
-1029:
-  %1030 = phi i64 [ %939, %937 ], [ %87, %936 ]
-  %1031 = add i64 %1, 40
-  %1032 = inttoptr i64 %1031 to ptr
-  %1033 = load i64, ptr %1032, align 8
-  %1034 = icmp eq i64 %1033, 0
-  br i1 %1034, label %1035, label %1134
-1035:
-  %1036 = or i64 %1030, %933
-  %1037 = load i64, ptr %24, align 8
-  %1038 = add i64 %1037, 472
-  %1039 = inttoptr i64 %1038 to ptr
-  %1040 = load i64, ptr %1039, align 8
-  %1041 = add nsw i64 %1040, -16
-  %1042 = and i64 %1041, %77
-  %1043 = add nsw i64 %1042, %81
-  %1044 = inttoptr i64 %1043 to ptr
-  store i64 %88, ptr %1044, align 8
-  %1045 = add i64 %1043, 8
-  %1046 = inttoptr i64 %1045 to ptr
-  store i64 %1036, ptr %1046, align 8
-  br label %1047
-1047:
-  %1048 = phi ptr [ %1032, %1035 ], [ %588, %583 ]
-  %1049 = phi i64 [ %1036, %1035 ], [ %586, %583 ]
-  %1050 = load i64, ptr %1048, align 8
-  %1051 = icmp eq i64 %1050, 0
-  br i1 %1051, label %1052, label %1134
-1052:
-  %1053 = load i64, ptr %24, align 8
-  %1054 = shl i64 %1049, 1
-  %1055 = and i64 %1054, 8589934590
-  %1056 = add i64 %1, 48
-  %1057 = inttoptr i64 %1056 to ptr
-  %1058 = load i64, ptr %1057, align 8
-  %1059 = lshr i64 %1049, 31
-  %1060 = and i64 %1059, 8589934590
-  %1061 = add nsw i64 %1053, %1060
-  %1062 = inttoptr i64 %1061 to ptr
-  %1063 = load i32, ptr %1062, align 4
-  %1064 = lshr i32 %1063, 1
-  %1065 = zext nneg i32 %1064 to i64
-  %1066 = add nsw i64 %1061, 8
-  %1067 = add nuw nsw i64 %1065, 7
-  %1068 = lshr i64 %1067, 3
-  %1069 = icmp eq i64 %1068, 0
-  br i1 %1069, label %1070, label %1085
-1070:
-  %1071 = shl nuw nsw i64 %1065, 2
-  %1072 = add nsw i64 %1071, %1058
-  store i64 %1072, ptr %1057, align 8
-  %1073 = load i64, ptr %24, align 8
-  %1074 = add nsw i64 %1073, %42
-  %1075 = inttoptr i64 %1074 to ptr
-  %1076 = load i32, ptr %1075, align 4
-  %1077 = lshr i32 %1076, 1
-  %1078 = icmp eq i32 %1077, 0
-  br i1 %1078, label %545, label %1079
-1079:
-  %1080 = zext nneg i32 %1077 to i64
-  %1081 = add nuw nsw i64 %1055, 8
-  %1082 = add i64 %1081, %1053
-  %1083 = add nuw nsw i64 %42, 8
-  %1084 = add nsw i64 %1, 36413952
-  br label %1097
-1085:
-  %1086 = phi i64 [ %1088, %1085 ], [ %1068, %1052 ]
-  %1087 = phi i64 [ %1089, %1085 ], [ 0, %1052 ]
-  %1088 = add nsw i64 %1086, -1
-  %1089 = add nuw nsw i64 %1087, 8
-  %1090 = shl nsw i64 %1087, 2
-  %1091 = add nsw i64 %1066, %1090
-  %1092 = add nsw i64 %1090, %1058
-  %1093 = inttoptr i64 %1091 to ptr
-  %1094 = load <8 x i32>, ptr %1093, align 4
-  %1095 = inttoptr i64 %1092 to ptr
-  store <8 x i32> %1094, ptr %1095, align 4
-  %1096 = icmp samesign ugt i64 %1086, 1
-  br i1 %1096, label %1085, label %1070
-1097:
-  %1098 = phi i64 [ %1065, %1079 ], [ %91, %90 ]
-  %1099 = phi i64 [ 0, %1079 ], [ %1100, %90 ]
-  %1100 = add nuw nsw i64 %1099, 1
-  %1101 = shl i64 %1099, 2
-  %1102 = icmp eq i64 %1098, 1
-  br i1 %1102, label %542, label %93
-1103:
-  %1104 = phi i64 [ 0, %95 ], [ %540, %532 ]
-  %1105 = phi i64 [ 0, %95 ], [ %533, %532 ]
-  %1106 = phi i64 [ 0, %95 ], [ %1107, %532 ]
-  %1107 = add nuw nsw i64 %1106, 1
-  %1108 = shl i64 %1106, 2
-  %1109 = add i64 %1108, %1058
-  %1110 = inttoptr i64 %1109 to ptr
-  %1111 = load i32, ptr %1110, align 4
-  %1112 = zext i32 %1111 to i64
-  %1113 = load i32, ptr %97, align 4
-  %1114 = load i64, ptr %24, align 8
-  %1115 = shl nuw nsw i64 %1112, 1
-  %1116 = add nsw i64 %1114, %1115
-  %1117 = add nsw i64 %1116, 8
-  %1118 = inttoptr i64 %1116 to ptr
-  %1119 = load i32, ptr %1118, align 4
-  %1120 = lshr i32 %1119, 1
-  %1121 = zext nneg i32 %1120 to i64
-  %1122 = insertelement <8 x i32> poison, i32 %1113, i64 0
-  %1123 = shufflevector <8 x i32> %1122, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %130
-1124:
-  %1125 = phi i64 [ %125, %110 ], [ %224, %223 ], [ %227, %226 ], [ %125, %152 ]
-  %1126 = icmp eq i64 %1106, 0
-  br i1 %1126, label %531, label %228
-1127:
-  %1128 = phi i64 [ %2, %545 ], [ %579, %576 ], [ %582, %581 ]
-  %1129 = shl nsw i64 %547, 2
-  %1130 = add nsw i64 %1129, %1058
-  store i64 %1130, ptr %1057, align 8
-  store i64 0, ptr %18, align 8
-  call fastcc void @6(ptr %18, i64 %1, i64 %1058, i64 0)
-  %1131 = load i64, ptr %18, align 8
-  %1132 = shl i64 %1131, 32
-  %1133 = or i64 %1132, %1128
-  br label %1134
-1134:
-  %1135 = phi i64 [ %1133, %1127 ], [ 0, %1047 ], [ 0, %1029 ]
-  br label %2133
-1136:
-  %1137 = icmp eq i64 %39, 0
-  %1138 = or i64 %4, %39
-  %1139 = or i64 %1138, %35
-  %1140 = icmp eq i64 %1139, 0
-  br i1 %1140, label %1141, label %1667
-1141:
-  %1142 = shl nuw nsw i64 %2, 1
-  %1143 = add nsw i64 %26, %1142
-  %1144 = add nsw i64 %1143, 8
-  %1145 = inttoptr i64 %1143 to ptr
-  %1146 = load i32, ptr %1145, align 4
-  %1147 = lshr i32 %1146, 1
-  %1148 = zext nneg i32 %1147 to i64
-  %1149 = add i64 %1, 48
-  %1150 = inttoptr i64 %1149 to ptr
-  %1151 = load i64, ptr %1150, align 8
-  %1152 = lshr i32 %29, 1
-  %1153 = icmp eq i32 %1152, 0
-  br i1 %1153, label %1248, label %1154
-1154:
-  %1155 = zext nneg i32 %1152 to i64
-  %1156 = add i64 %25, 8
-  %1157 = icmp eq i32 %1147, 0
-  %1158 = add nsw i64 %1, 36413952
-  br label %1415
-1159:
-  %1160 = and i64 %1439, 3
-  %1161 = icmp eq i64 %1160, 0
-  br i1 %1161, label %1190, label %1162
-1162:
-  %1163 = and i32 %1438, 1
-  %1164 = icmp ne i32 %1163, 0
-  %1165 = and i64 %1439, 254
-  %1166 = icmp samesign ult i64 %1165, 6
-  %1167 = select i1 %1164, i1 true, i1 %1166
-  br i1 %1167, label %1445, label %1168
-1168:
-  %1169 = add nsw i64 %1440, %1427
-  %1170 = add i64 %1169, 4
-  %1171 = inttoptr i64 %1170 to ptr
-  %1172 = load i32, ptr %1171, align 4
-  %1173 = zext i32 %1172 to i64
-  %1174 = shl nuw nsw i64 %1173, 1
-  %1175 = add nsw i64 %1174, %1440
-  %1176 = add nsw i64 %1175, 8
-  %1177 = inttoptr i64 %1175 to ptr
-  %1178 = load i32, ptr %1177, align 4
-  %1179 = lshr i32 %1178, 1
-  %1180 = zext nneg i32 %1179 to i64
-  %1181 = insertelement <8 x i32> poison, i32 %1438, i64 0
-  %1182 = shufflevector <8 x i32> %1181, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %1211
-1183:
-  %1184 = add nsw i64 %1169, 8
-  %1185 = shl i64 %1228, 2
-  %1186 = add i64 %1184, %1185
-  %1187 = inttoptr i64 %1186 to ptr
-  %1188 = load i32, ptr %1187, align 4
-  %1189 = zext i32 %1188 to i64
-  br label %1230
-1190:
-  %1191 = xor i64 %1439, -7046029254386353131
-  %1192 = zext i64 %1191 to i128
-  %1193 = mul nuw i128 %1192, %1429
-  %1194 = lshr i128 %1193, 64
-  %1195 = xor i128 %1194, %1193
-  %1196 = trunc i128 %1195 to i64
-  %1197 = add i64 %1440, 464
-  %1198 = inttoptr i64 %1197 to ptr
-  %1199 = load i64, ptr %1198, align 8
-  %1200 = add nsw i64 %1199, -16
-  %1201 = and i64 %1200, %1196
-  %1202 = add nsw i64 %1158, %1201
-  %1203 = inttoptr i64 %1202 to ptr
-  %1204 = load i64, ptr %1203, align 8
-  %1205 = or disjoint i64 %1430, %1439
-  %1206 = icmp eq i64 %1204, %1205
-  br i1 %1206, label %1207, label %1233
-1207:
-  %1208 = add i64 %1202, 8
-  %1209 = inttoptr i64 %1208 to ptr
-  %1210 = load i64, ptr %1209, align 8
-  br label %1230
-1211:
-  %1212 = phi i64 [ 0, %1168 ], [ %1225, %1224 ]
-  %1213 = shl nsw i64 %1212, 2
-  %1214 = add nsw i64 %1176, %1213
-  %1215 = inttoptr i64 %1214 to ptr
-  %1216 = load <8 x i32>, ptr %1215, align 4
-  %1217 = icmp eq <8 x i32> %1216, %1182
-  %1218 = bitcast <8 x i1> %1217 to i8
-  %1219 = icmp eq i8 %1218, 0
-  br i1 %1219, label %1224, label %1220
-1220:
-  %1221 = tail call i8 @llvm.cttz.i8(i8 %1218, i1 true)
-  %1222 = zext nneg i8 %1221 to i64
-  %1223 = or disjoint i64 %1212, %1222
-  br label %1227
-1224:
-  %1225 = add nuw nsw i64 %1212, 8
-  %1226 = icmp samesign ult i64 %1225, %1180
-  br i1 %1226, label %1211, label %1227
-1227:
-  %1228 = phi i64 [ %1223, %1220 ], [ %1225, %1224 ]
-  %1229 = icmp slt i64 %1228, %1180
-  br i1 %1229, label %1183, label %1230
-1230:
-  %1231 = phi i64 [ %1210, %1207 ], [ %1439, %1227 ], [ %1189, %1183 ]
-  %1232 = icmp eq i64 %1231, 0
-  br i1 %1232, label %1233, label %1445
-1233:
-  store i64 0, ptr %10, align 8
-  call fastcc void @10(ptr %10, i64 %1, i64 %1439, i64 %1425)
-  %1234 = load i64, ptr %10, align 8
-  br label %1445
-1235:
-  %1236 = phi i64 [ 0, %1415 ], [ %1455, %1445 ]
-  %1237 = icmp eq i64 %1417, 0
-  %1238 = icmp slt i64 %1236, %1416
-  %1239 = select i1 %1237, i1 true, i1 %1238
-  br i1 %1239, label %1240, label %1241
-1240:
-  store i64 %1151, ptr %1150, align 8
-  br label %1241
-1241:
-  %1242 = phi i64 [ %1236, %1240 ], [ %1416, %1235 ]
-  %1243 = icmp eq i64 %1236, %1242
-  br i1 %1243, label %1244, label %1413
-1244:
-  %1245 = load i64, ptr %1150, align 8
-  %1246 = inttoptr i64 %1245 to ptr
-  store i32 %1424, ptr %1246, align 4
-  %1247 = add nsw i64 %1245, 4
-  store i64 %1247, ptr %1150, align 8
-  br label %1413
-1248:
-  store i64 0, ptr %11, align 8
-  call fastcc void @6(ptr %11, i64 %1, i64 %1151, i64 0)
-  %1249 = load i64, ptr %11, align 8
-  %1250 = add i64 %1, 40
-  %1251 = inttoptr i64 %1250 to ptr
-  %1252 = load i64, ptr %1251, align 8
-  %1253 = icmp eq i64 %1252, 0
-  br i1 %1253, label %1254, label %1665
-1254:
-  %1255 = shl nsw i64 %1249, 1
-  %1256 = load i64, ptr %24, align 8
-  %1257 = add i64 %1255, 8
-  %1258 = add i64 %1256, %1257
-  %1259 = inttoptr i64 %1258 to ptr
-  %1260 = load i32, ptr %1259, align 4
-  %1261 = zext i32 %1260 to i64
-  %1262 = add i64 %1256, 376
-  %1263 = inttoptr i64 %1262 to ptr
-  %1264 = load i64, ptr %1263, align 8
-  %1265 = icmp eq i64 %1264, %1261
-  br i1 %1265, label %1540, label %1457
-1266:
-  %1267 = icmp eq i64 %1556, %1550
-  br i1 %1267, label %1662, label %1555
-1268:
-  %1269 = icmp eq i64 %1563, %1148
-  br i1 %1269, label %1266, label %1561
-1270:
-  %1271 = load i64, ptr %1150, align 8
-  %1272 = load i64, ptr %24, align 8
-  %1273 = add nsw i64 %1272, %1255
-  %1274 = inttoptr i64 %1273 to ptr
-  %1275 = load i32, ptr %1274, align 4
-  %1276 = lshr i32 %1275, 1
-  %1277 = icmp eq i32 %1276, 0
-  br i1 %1277, label %1309, label %1278
-1278:
-  %1279 = zext nneg i32 %1276 to i64
-  %1280 = and i64 %2, 3
-  %1281 = icmp eq i64 %1280, 0
-  %1282 = and i64 %2, 1
-  %1283 = icmp ne i64 %1282, 0
-  %1284 = and i64 %2, 254
-  %1285 = icmp samesign ult i64 %1284, 6
-  %1286 = select i1 %1283, i1 true, i1 %1285
-  %1287 = trunc nuw i64 %2 to i32
-  %1288 = insertelement <8 x i32> poison, i32 %1287, i64 0
-  %1289 = shufflevector <8 x i32> %1288, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1290 = xor i64 %2, -7046029254386353131
-  %1291 = zext i64 %1290 to i128
-  br label %1320
-1292:
-  store i64 %1271, ptr %1150, align 8
-  br label %1293
-1293:
-  %1294 = phi i64 [ %1405, %1292 ], [ %1321, %1404 ]
-  %1295 = icmp eq i64 %1405, %1294
-  br i1 %1295, label %1296, label %1318
-1296:
-  %1297 = load i64, ptr %1150, align 8
-  %1298 = inttoptr i64 %1297 to ptr
-  store i32 %1329, ptr %1298, align 4
-  %1299 = add nsw i64 %1297, 4
-  store i64 %1299, ptr %1150, align 8
-  br label %1318
-1300:
-  %1301 = load i64, ptr %1150, align 8
-  %1302 = load i64, ptr %24, align 8
-  %1303 = add nsw i64 %1302, %1255
-  %1304 = inttoptr i64 %1303 to ptr
-  %1305 = load i32, ptr %1304, align 4
-  %1306 = lshr i32 %1305, 1
-  %1307 = zext nneg i32 %1306 to i64
-  %1308 = shl nuw nsw i64 %1307, 2
-  br label %1309
-1309:
-  %1310 = phi i64 [ %1308, %1300 ], [ 0, %1270 ]
-  %1311 = phi i64 [ %1301, %1300 ], [ %1271, %1270 ]
-  %1312 = phi i64 [ %1294, %1300 ], [ 0, %1270 ]
-  %1313 = sub nsw i64 %1311, %1271
-  %1314 = icmp eq i64 %1313, %1310
-  br i1 %1314, label %1315, label %1316
-1315:
-  store i64 %1271, ptr %1150, align 8
-  br label %1409
-1316:
-  store i64 0, ptr %7, align 8
-  call fastcc void @6(ptr %7, i64 %1, i64 %1271, i64 0)
-  %1317 = load i64, ptr %7, align 8
-  br label %1409
-1318:
-  %1319 = icmp eq i64 %1323, %1279
-  br i1 %1319, label %1300, label %1320
-1320:
-  %1321 = phi i64 [ 0, %1278 ], [ %1294, %1318 ]
-  %1322 = phi i64 [ 0, %1278 ], [ %1323, %1318 ]
-  %1323 = add nuw nsw i64 %1322, 1
-  %1324 = load i64, ptr %24, align 8
-  %1325 = shl i64 %1322, 2
-  %1326 = add i64 %1325, %1257
-  %1327 = add i64 %1326, %1324
-  %1328 = inttoptr i64 %1327 to ptr
-  %1329 = load i32, ptr %1328, align 4
-  %1330 = zext i32 %1329 to i64
-  %1331 = add i64 %1324, 376
-  %1332 = inttoptr i64 %1331 to ptr
-  %1333 = load i64, ptr %1332, align 8
-  %1334 = icmp eq i64 %1333, %1330
-  br i1 %1334, label %1404, label %1335
-1335:
-  br i1 %1281, label %1358, label %1336
-1336:
-  br i1 %1286, label %1404, label %1337
-1337:
-  %1338 = shl nuw nsw i64 %1330, 1
-  %1339 = add nsw i64 %1338, %1324
-  %1340 = add i64 %1339, 4
-  %1341 = inttoptr i64 %1340 to ptr
-  %1342 = load i32, ptr %1341, align 4
-  %1343 = zext i32 %1342 to i64
-  %1344 = shl nuw nsw i64 %1343, 1
-  %1345 = add nsw i64 %1344, %1324
-  %1346 = add nsw i64 %1345, 8
-  %1347 = inttoptr i64 %1345 to ptr
-  %1348 = load i32, ptr %1347, align 4
-  %1349 = lshr i32 %1348, 1
-  %1350 = zext nneg i32 %1349 to i64
-  br label %1380
-1351:
-  %1352 = add nsw i64 %1339, 8
-  %1353 = shl i64 %1397, 2
-  %1354 = add i64 %1352, %1353
-  %1355 = inttoptr i64 %1354 to ptr
-  %1356 = load i32, ptr %1355, align 4
-  %1357 = zext i32 %1356 to i64
-  br label %1399
-1358:
-  %1359 = xor i64 %1330, -2960836687051489901
-  %1360 = zext i64 %1359 to i128
-  %1361 = mul nuw i128 %1360, %1291
-  %1362 = lshr i128 %1361, 64
-  %1363 = xor i128 %1362, %1361
-  %1364 = trunc i128 %1363 to i64
-  %1365 = add i64 %1324, 464
-  %1366 = inttoptr i64 %1365 to ptr
-  %1367 = load i64, ptr %1366, align 8
-  %1368 = add nsw i64 %1367, -16
-  %1369 = and i64 %1368, %1364
-  %1370 = add nsw i64 %1369, %1554
-  %1371 = inttoptr i64 %1370 to ptr
-  %1372 = load i64, ptr %1371, align 8
-  %1373 = shl nuw i64 %1330, 32
-  %1374 = or disjoint i64 %1373, %2
-  %1375 = icmp eq i64 %1372, %1374
-  br i1 %1375, label %1376, label %1402
-1376:
-  %1377 = add i64 %1370, 8
-  %1378 = inttoptr i64 %1377 to ptr
-  %1379 = load i64, ptr %1378, align 8
-  br label %1399
-1380:
-  %1381 = phi i64 [ 0, %1337 ], [ %1394, %1393 ]
-  %1382 = shl nsw i64 %1381, 2
-  %1383 = add nsw i64 %1346, %1382
-  %1384 = inttoptr i64 %1383 to ptr
-  %1385 = load <8 x i32>, ptr %1384, align 4
-  %1386 = icmp eq <8 x i32> %1385, %1289
-  %1387 = bitcast <8 x i1> %1386 to i8
-  %1388 = icmp eq i8 %1387, 0
-  br i1 %1388, label %1393, label %1389
-1389:
-  %1390 = tail call i8 @llvm.cttz.i8(i8 %1387, i1 true)
-  %1391 = zext nneg i8 %1390 to i64
-  %1392 = or disjoint i64 %1381, %1391
-  br label %1396
-1393:
-  %1394 = add nuw nsw i64 %1381, 8
-  %1395 = icmp samesign ult i64 %1394, %1350
-  br i1 %1395, label %1380, label %1396
-1396:
-  %1397 = phi i64 [ %1392, %1389 ], [ %1394, %1393 ]
-  %1398 = icmp slt i64 %1397, %1350
-  br i1 %1398, label %1351, label %1399
-1399:
-  %1400 = phi i64 [ %1379, %1376 ], [ %2, %1396 ], [ %1357, %1351 ]
-  %1401 = icmp eq i64 %1400, 0
-  br i1 %1401, label %1402, label %1404
-1402:
-  store i64 0, ptr %6, align 8
-  call fastcc void @10(ptr %6, i64 %1, i64 %2, i64 %1330)
-  %1403 = load i64, ptr %6, align 8
-  br label %1404
-1404:
-  %1405 = phi i64 [ %2, %1320 ], [ %1400, %1399 ], [ %1403, %1402 ], [ %2, %1336 ]
-  %1406 = icmp eq i64 %1322, 0
-  %1407 = icmp slt i64 %1405, %1321
-  %1408 = select i1 %1406, i1 true, i1 %1407
-  br i1 %1408, label %1292, label %1293
-1409:
-  %1410 = phi i64 [ %1317, %1316 ], [ %1249, %1315 ]
-  %1411 = shl i64 %1410, 32
-  %1412 = or i64 %1411, %1312
-  br label %1665
-1413:
-  %1414 = icmp eq i64 %1418, %1155
-  br i1 %1414, label %1248, label %1415
-1415:
-  %1416 = phi i64 [ 0, %1154 ], [ %1242, %1413 ]
-  %1417 = phi i64 [ 0, %1154 ], [ %1418, %1413 ]
-  %1418 = add nuw nsw i64 %1417, 1
-  %1419 = load i64, ptr %24, align 8
-  %1420 = shl i64 %1417, 2
-  %1421 = add i64 %1156, %1420
-  %1422 = add i64 %1421, %1419
-  %1423 = inttoptr i64 %1422 to ptr
-  %1424 = load i32, ptr %1423, align 4
-  %1425 = zext i32 %1424 to i64
-  br i1 %1157, label %1235, label %1426
-1426:
-  %1427 = shl nuw nsw i64 %1425, 1
-  %1428 = xor i64 %1425, -2960836687051489901
-  %1429 = zext i64 %1428 to i128
-  %1430 = shl nuw i64 %1425, 32
-  br label %1431
-1431:
-  %1432 = phi i64 [ 0, %1426 ], [ %1455, %1445 ]
-  %1433 = phi i64 [ 0, %1426 ], [ %1434, %1445 ]
-  %1434 = add nuw nsw i64 %1433, 1
-  %1435 = shl i64 %1433, 2
-  %1436 = add i64 %1435, %1144
-  %1437 = inttoptr i64 %1436 to ptr
-  %1438 = load i32, ptr %1437, align 4
-  %1439 = zext i32 %1438 to i64
-  %1440 = load i64, ptr %24, align 8
-  %1441 = add i64 %1440, 376
-  %1442 = inttoptr i64 %1441 to ptr
-  %1443 = load i64, ptr %1442, align 8
-  %1444 = icmp eq i64 %1443, %1425
-  br i1 %1444, label %1445, label %1159
-1445:
-  %1446 = phi i64 [ %1439, %1431 ], [ %1231, %1230 ], [ %1234, %1233 ], [ %1439, %1162 ]
-  %1447 = lshr i64 %1446, 32
-  %1448 = xor i64 %1447, %1446
-  %1449 = mul i64 %1448, -2960836687051489901
-  %1450 = lshr i64 %1449, 32
-  %1451 = xor i64 %1450, %1449
-  %1452 = mul i64 %1451, -2960836687051489901
-  %1453 = lshr i64 %1452, 32
-  %1454 = xor i64 %1453, %1452
-  %1455 = add nsw i64 %1454, %1432
-  %1456 = icmp eq i64 %1434, %1148
-  br i1 %1456, label %1235, label %1431
-1457:
-  %1458 = and i64 %2, 3
-  %1459 = icmp eq i64 %1458, 0
-  br i1 %1459, label %1490, label %1460
-1460:
-  %1461 = and i64 %2, 1
-  %1462 = icmp ne i64 %1461, 0
-  %1463 = and i64 %2, 254
-  %1464 = icmp samesign ult i64 %1463, 6
-  %1465 = select i1 %1462, i1 true, i1 %1464
-  br i1 %1465, label %1540, label %1466
-1466:
-  %1467 = shl nuw nsw i64 %1261, 1
-  %1468 = add nsw i64 %1467, %1256
-  %1469 = add i64 %1468, 4
-  %1470 = inttoptr i64 %1469 to ptr
-  %1471 = load i32, ptr %1470, align 4
-  %1472 = zext i32 %1471 to i64
-  %1473 = shl nuw nsw i64 %1472, 1
-  %1474 = add nsw i64 %1473, %1256
-  %1475 = add nsw i64 %1474, 8
-  %1476 = inttoptr i64 %1474 to ptr
-  %1477 = load i32, ptr %1476, align 4
-  %1478 = lshr i32 %1477, 1
-  %1479 = zext nneg i32 %1478 to i64
-  %1480 = trunc nuw i64 %2 to i32
-  %1481 = insertelement <8 x i32> poison, i32 %1480, i64 0
-  %1482 = shufflevector <8 x i32> %1481, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %1515
-1483:
-  %1484 = add nsw i64 %1468, 8
-  %1485 = shl i64 %1532, 2
-  %1486 = add i64 %1484, %1485
-  %1487 = inttoptr i64 %1486 to ptr
-  %1488 = load i32, ptr %1487, align 4
-  %1489 = zext i32 %1488 to i64
-  br label %1534
-1490:
-  %1491 = xor i64 %2, -7046029254386353131
-  %1492 = xor i64 %1261, -2960836687051489901
-  %1493 = zext i64 %1491 to i128
-  %1494 = zext i64 %1492 to i128
-  %1495 = mul nuw i128 %1494, %1493
-  %1496 = lshr i128 %1495, 64
-  %1497 = xor i128 %1496, %1495
-  %1498 = trunc i128 %1497 to i64
-  %1499 = add i64 %1256, 464
-  %1500 = inttoptr i64 %1499 to ptr
-  %1501 = load i64, ptr %1500, align 8
-  %1502 = add nsw i64 %1, 36413952
-  %1503 = add nsw i64 %1501, -16
-  %1504 = and i64 %1503, %1498
-  %1505 = add nsw i64 %1502, %1504
-  %1506 = inttoptr i64 %1505 to ptr
-  %1507 = load i64, ptr %1506, align 8
-  %1508 = shl nuw i64 %1261, 32
-  %1509 = or disjoint i64 %1508, %2
-  %1510 = icmp eq i64 %1507, %1509
-  br i1 %1510, label %1511, label %1537
-1511:
-  %1512 = add i64 %1505, 8
-  %1513 = inttoptr i64 %1512 to ptr
-  %1514 = load i64, ptr %1513, align 8
-  br label %1534
-1515:
-  %1516 = phi i64 [ 0, %1466 ], [ %1529, %1528 ]
-  %1517 = shl nsw i64 %1516, 2
-  %1518 = add nsw i64 %1475, %1517
-  %1519 = inttoptr i64 %1518 to ptr
-  %1520 = load <8 x i32>, ptr %1519, align 4
-  %1521 = icmp eq <8 x i32> %1520, %1482
-  %1522 = bitcast <8 x i1> %1521 to i8
-  %1523 = icmp eq i8 %1522, 0
-  br i1 %1523, label %1528, label %1524
-1524:
-  %1525 = tail call i8 @llvm.cttz.i8(i8 %1522, i1 true)
-  %1526 = zext nneg i8 %1525 to i64
-  %1527 = or disjoint i64 %1516, %1526
-  br label %1531
-1528:
-  %1529 = add nuw nsw i64 %1516, 8
-  %1530 = icmp samesign ult i64 %1529, %1479
-  br i1 %1530, label %1515, label %1531
-1531:
-  %1532 = phi i64 [ %1527, %1524 ], [ %1529, %1528 ]
-  %1533 = icmp slt i64 %1532, %1479
-  br i1 %1533, label %1483, label %1534
-1534:
-  %1535 = phi i64 [ %1514, %1511 ], [ %2, %1531 ], [ %1489, %1483 ]
-  %1536 = icmp eq i64 %1535, 0
-  br i1 %1536, label %1537, label %1540
-1537:
-  store i64 0, ptr %9, align 8
-  call fastcc void @10(ptr %9, i64 %1, i64 %2, i64 %1261)
-  %1538 = load i64, ptr %9, align 8
-  %1539 = load i64, ptr %24, align 8
-  br label %1540
-1540:
-  %1541 = phi i64 [ %1256, %1254 ], [ %1256, %1534 ], [ %1539, %1537 ], [ %1256, %1460 ]
-  %1542 = phi i64 [ %2, %1254 ], [ %1535, %1534 ], [ %1538, %1537 ], [ %2, %1460 ]
-  %1543 = add nsw i64 %1541, %1255
-  %1544 = inttoptr i64 %1543 to ptr
-  %1545 = load i32, ptr %1544, align 4
-  %1546 = lshr i32 %1545, 1
-  %1547 = zext nneg i32 %1546 to i64
-  %1548 = add nsw i64 %1547, -1
-  %1549 = icmp ult i32 %1545, 4
-  %1550 = select i1 %1549, i64 0, i64 %1548
-  %1551 = icmp sgt i64 %1550, 0
-  br i1 %1551, label %1552, label %1662
-1552:
-  %1553 = icmp eq i32 %1147, 0
-  %1554 = add nsw i64 %1, 36413952
-  br label %1555
-1555:
-  %1556 = phi i64 [ 1, %1552 ], [ %1557, %1266 ]
-  %1557 = add nuw nsw i64 %1556, 1
-  br i1 %1553, label %1266, label %1558
-1558:
-  %1559 = shl i64 %1556, 2
-  %1560 = add i64 %1559, %1257
-  br label %1561
-1561:
-  %1562 = phi i64 [ 0, %1558 ], [ %1563, %1268 ]
-  %1563 = add nuw nsw i64 %1562, 1
-  %1564 = shl i64 %1562, 2
-  %1565 = add i64 %1564, %1144
-  %1566 = inttoptr i64 %1565 to ptr
-  %1567 = load i32, ptr %1566, align 4
-  %1568 = zext i32 %1567 to i64
-  %1569 = load i64, ptr %24, align 8
-  %1570 = add i64 %1560, %1569
-  %1571 = inttoptr i64 %1570 to ptr
-  %1572 = load i32, ptr %1571, align 4
-  %1573 = zext i32 %1572 to i64
-  %1574 = add i64 %1569, 376
-  %1575 = inttoptr i64 %1574 to ptr
-  %1576 = load i64, ptr %1575, align 8
-  %1577 = icmp eq i64 %1576, %1573
-  br i1 %1577, label %1658, label %1578
-1578:
-  %1579 = and i64 %1568, 3
-  %1580 = icmp eq i64 %1579, 0
-  br i1 %1580, label %1610, label %1581
-1581:
-  %1582 = and i32 %1567, 1
-  %1583 = icmp ne i32 %1582, 0
-  %1584 = and i64 %1568, 254
-  %1585 = icmp samesign ult i64 %1584, 6
-  %1586 = select i1 %1583, i1 true, i1 %1585
-  br i1 %1586, label %1658, label %1587
-1587:
-  %1588 = shl nuw nsw i64 %1573, 1
-  %1589 = add nsw i64 %1588, %1569
-  %1590 = add i64 %1589, 4
-  %1591 = inttoptr i64 %1590 to ptr
-  %1592 = load i32, ptr %1591, align 4
-  %1593 = zext i32 %1592 to i64
-  %1594 = shl nuw nsw i64 %1593, 1
-  %1595 = add nsw i64 %1594, %1569
-  %1596 = add nsw i64 %1595, 8
-  %1597 = inttoptr i64 %1595 to ptr
-  %1598 = load i32, ptr %1597, align 4
-  %1599 = lshr i32 %1598, 1
-  %1600 = zext nneg i32 %1599 to i64
-  %1601 = insertelement <8 x i32> poison, i32 %1567, i64 0
-  %1602 = shufflevector <8 x i32> %1601, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %1634
-1603:
-  %1604 = add nsw i64 %1589, 8
-  %1605 = shl i64 %1651, 2
-  %1606 = add i64 %1604, %1605
-  %1607 = inttoptr i64 %1606 to ptr
-  %1608 = load i32, ptr %1607, align 4
-  %1609 = zext i32 %1608 to i64
-  br label %1653
-1610:
-  %1611 = xor i64 %1568, -7046029254386353131
-  %1612 = xor i64 %1573, -2960836687051489901
-  %1613 = zext i64 %1611 to i128
-  %1614 = zext i64 %1612 to i128
-  %1615 = mul nuw i128 %1614, %1613
-  %1616 = lshr i128 %1615, 64
-  %1617 = xor i128 %1616, %1615
-  %1618 = trunc i128 %1617 to i64
-  %1619 = add i64 %1569, 464
-  %1620 = inttoptr i64 %1619 to ptr
-  %1621 = load i64, ptr %1620, align 8
-  %1622 = add nsw i64 %1621, -16
-  %1623 = and i64 %1622, %1618
-  %1624 = add nsw i64 %1623, %1554
-  %1625 = inttoptr i64 %1624 to ptr
-  %1626 = load i64, ptr %1625, align 8
-  %1627 = shl nuw i64 %1573, 32
-  %1628 = or disjoint i64 %1627, %1568
-  %1629 = icmp eq i64 %1626, %1628
-  br i1 %1629, label %1630, label %1656
-1630:
-  %1631 = add i64 %1624, 8
-  %1632 = inttoptr i64 %1631 to ptr
-  %1633 = load i64, ptr %1632, align 8
-  br label %1653
-1634:
-  %1635 = phi i64 [ 0, %1587 ], [ %1648, %1647 ]
-  %1636 = shl nsw i64 %1635, 2
-  %1637 = add nsw i64 %1596, %1636
-  %1638 = inttoptr i64 %1637 to ptr
-  %1639 = load <8 x i32>, ptr %1638, align 4
-  %1640 = icmp eq <8 x i32> %1639, %1602
-  %1641 = bitcast <8 x i1> %1640 to i8
-  %1642 = icmp eq i8 %1641, 0
-  br i1 %1642, label %1647, label %1643
-1643:
-  %1644 = tail call i8 @llvm.cttz.i8(i8 %1641, i1 true)
-  %1645 = zext nneg i8 %1644 to i64
-  %1646 = or disjoint i64 %1635, %1645
-  br label %1650
-1647:
-  %1648 = add nuw nsw i64 %1635, 8
-  %1649 = icmp samesign ult i64 %1648, %1600
-  br i1 %1649, label %1634, label %1650
-1650:
-  %1651 = phi i64 [ %1646, %1643 ], [ %1648, %1647 ]
-  %1652 = icmp slt i64 %1651, %1600
-  br i1 %1652, label %1603, label %1653
-1653:
-  %1654 = phi i64 [ %1633, %1630 ], [ %1568, %1650 ], [ %1609, %1603 ]
-  %1655 = icmp eq i64 %1654, 0
-  br i1 %1655, label %1656, label %1658
-1656:
-  store i64 0, ptr %8, align 8
-  call fastcc void @10(ptr %8, i64 %1, i64 %1568, i64 %1573)
-  %1657 = load i64, ptr %8, align 8
-  br label %1658
-1658:
-  %1659 = phi i64 [ %1568, %1561 ], [ %1654, %1653 ], [ %1657, %1656 ], [ %1568, %1581 ]
-  store i64 0, ptr %12, align 8
-  call fastcc void @11(ptr %12, i64 %1, i64 %1542, i64 %1659)
-  %1660 = load i64, ptr %12, align 8
-  %1661 = icmp slt i64 %1660, 0
-  br i1 %1661, label %1270, label %1268
-1662:
-  %1663 = shl i64 %1249, 32
-  %1664 = or i64 %1542, %1663
-  br label %1665
-1665:
-  %1666 = phi i64 [ %1664, %1662 ], [ %1412, %1409 ], [ 0, %1248 ]
-  br label %2133
-1667:
-  %1668 = phi i1 [ false, %41 ], [ %1137, %1136 ], [ false, %48 ]
-  %1669 = and i64 %2, 3
-  %1670 = icmp eq i64 %1669, 0
-  br i1 %1670, label %1671, label %1689
-1671:
-  %1672 = shl nuw nsw i64 %2, 1
-  %1673 = add nsw i64 %26, %1672
-  %1674 = inttoptr i64 %1673 to ptr
-  %1675 = load i32, ptr %1674, align 4
-  %1676 = icmp ult i32 %1675, 10
-  br i1 %1676, label %1689, label %1677
-1677:
-  %1678 = and i32 %1675, 1
-  %1679 = icmp eq i32 %1678, 0
-  %1680 = or i1 %40, %1679
-  br i1 %1680, label %1681, label %1689
-1681:
-  br i1 %1668, label %1682, label %2230
-1682:
-  %1683 = phi i64 [ %2234, %2230 ], [ %2, %1681 ]
-  call fastcc void @9(ptr %22, i64 %1, i64 %1683, i64 %3, i64 %4)
-  %1684 = load i64, ptr %22, align 8
-  %1685 = load i64, ptr %24, align 8
-  %1686 = shl nsw i64 %1684, 1
-  %1687 = add nsw i64 %1685, %1686
-  %1688 = inttoptr i64 %1687 to ptr
-  br label %1689
-1689:
-  %1690 = phi ptr [ %28, %1677 ], [ %28, %1667 ], [ %1688, %1682 ], [ %28, %1671 ]
-  %1691 = phi i64 [ %25, %1677 ], [ %25, %1667 ], [ %1686, %1682 ], [ %25, %1671 ]
-  %1692 = phi i64 [ %3, %1677 ], [ %3, %1667 ], [ %1684, %1682 ], [ %3, %1671 ]
-  store i64 0, ptr %20, align 8
-  %1693 = add i64 %1, 48
-  %1694 = inttoptr i64 %1693 to ptr
-  %1695 = load i64, ptr %1694, align 8
-  %1696 = load i32, ptr %1690, align 4
-  %1697 = lshr i32 %1696, 1
-  %1698 = icmp eq i32 %1697, 0
-  br i1 %1698, label %2031, label %1699
-1699:
-  %1700 = zext nneg i32 %1697 to i64
-  %1701 = add i64 %1691, 8
-  %1702 = and i64 %2, 1
-  %1703 = icmp ne i64 %1702, 0
-  %1704 = and i64 %2, 254
-  %1705 = icmp samesign ult i64 %1704, 6
-  %1706 = select i1 %1703, i1 true, i1 %1705
-  %1707 = trunc nuw i64 %2 to i32
-  %1708 = insertelement <8 x i32> poison, i32 %1707, i64 0
-  %1709 = shufflevector <8 x i32> %1708, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1710 = xor i64 %2, -7046029254386353131
-  %1711 = zext i64 %1710 to i128
-  %1712 = add nsw i64 %1, 36413952
-  %1713 = add i64 %1, 40
-  %1714 = inttoptr i64 %1713 to ptr
-  br label %2046
-1715:
-  br i1 %36, label %2016, label %1716
-1716:
-  %1717 = load i64, ptr %1714, align 8
-  %1718 = icmp eq i64 %2131, %2047
-  br i1 %1718, label %1719, label %1720
-1719:
-  store i64 %1717, ptr %1714, align 8
-  br label %2019
-1720:
-  %1721 = phi i64 [ %1913, %1941 ], [ %1717, %1716 ]
-  %1722 = phi i64 [ %1946, %1941 ], [ %2131, %1716 ]
-  %1723 = phi i64 [ %1949, %1941 ], [ %2047, %1716 ]
-  %1724 = and i64 %1723, 1
-  %1725 = and i64 %1724, %1722
-  %1726 = icmp eq i64 %1725, 0
-  br i1 %1726, label %1733, label %1727
-1727:
-  %1728 = shl i64 %1722, 32
-  %1729 = ashr i64 %1728, 33
-  %1730 = shl i64 %1723, 32
-  %1731 = ashr i64 %1730, 33
-  %1732 = sub nsw i64 %1729, %1731
-  br label %2013
-1733:
-  %1734 = and i64 %1722, 1
-  %1735 = icmp ne i64 %1734, 0
-  %1736 = and i64 %1722, 255
-  %1737 = icmp eq i64 %1736, 10
-  %1738 = or i1 %1735, %1737
-  %1739 = and i64 %1722, 2
-  %1740 = icmp eq i64 %1739, 0
-  %1741 = and i64 %1722, 4
-  %1742 = select i1 %1740, i64 %1741, i64 %1736
-  %1743 = select i1 %1738, i64 1, i64 %1742
-  %1744 = icmp ne i64 %1724, 0
-  %1745 = and i64 %1723, 255
-  %1746 = icmp eq i64 %1745, 10
-  %1747 = or i1 %1744, %1746
-  %1748 = and i64 %1723, 2
-  %1749 = icmp eq i64 %1748, 0
-  %1750 = and i64 %1723, 4
-  %1751 = select i1 %1749, i64 %1750, i64 %1745
-  %1752 = select i1 %1747, i64 1, i64 %1751
-  %1753 = icmp ne i64 %1743, %1752
-  %1754 = icmp eq i64 %1743, 1
-  %1755 = or i1 %1753, %1754
-  br i1 %1755, label %1756, label %1807
-1756:
-  %1757 = icmp eq i64 %1743, %1752
-  %1758 = icmp eq i64 %1743, 14
-  %1759 = or i1 %1757, %1758
-  %1760 = icmp eq i64 %1752, 14
-  %1761 = or i1 %1760, %1759
-  br i1 %1761, label %1764, label %1762
-1762:
-  %1763 = or i64 %1721, 1
-  store i64 %1763, ptr %1714, align 8
-  br label %1764
-1764:
-  %1765 = phi i64 [ %1721, %1756 ], [ %1763, %1762 ]
-  br i1 %1754, label %1771, label %1766
-1766:
-  %1767 = icmp samesign ult i64 %1743, 7
-  br i1 %1767, label %1768, label %1771
-1768:
-  %1769 = getelementptr inbounds nuw i64, ptr @0, i64 %1743
-  %1770 = load i64, ptr %1769, align 8
-  br label %1771
-1771:
-  %1772 = phi i64 [ %1770, %1768 ], [ 2, %1764 ], [ 0, %1766 ]
-  %1773 = icmp eq i64 %1752, 1
-  br i1 %1773, label %1956, label %1951
-1774:
-  br i1 %1754, label %1780, label %1775
-1775:
-  %1776 = icmp samesign ult i64 %1743, 7
-  br i1 %1776, label %1777, label %1780
-1777:
-  %1778 = getelementptr inbounds nuw i64, ptr @0, i64 %1743
-  %1779 = load i64, ptr %1778, align 8
-  br label %1780
-1780:
-  %1781 = phi i64 [ %1779, %1777 ], [ 2, %1774 ], [ 0, %1775 ]
-  br i1 %1773, label %1964, label %1959
-1782:
-  br i1 %1754, label %1804, label %1807
-1783:
-  %1784 = shl i64 %1722, 32
-  %1785 = ashr i64 %1784, 33
-  br label %1805
-1786:
-  %1787 = ashr i64 %1722, 32
-  %1788 = icmp eq i64 %1787, 0
-  br i1 %1788, label %1789, label %1805
-1789:
-  %1790 = load i64, ptr %24, align 8
-  %1791 = add i64 %1790, 200
-  %1792 = inttoptr i64 %1791 to ptr
-  %1793 = load i64, ptr %1792, align 8
-  %1794 = lshr i64 %1722, 8
-  %1795 = xor i64 %1794, -1
-  %1796 = shl nsw i64 %1795, 3
-  %1797 = add i64 %1793, %1796
-  %1798 = inttoptr i64 %1797 to ptr
-  %1799 = load i64, ptr %1798, align 8
-  %1800 = add nsw i64 %1799, 40
-  %1801 = inttoptr i64 %1800 to ptr
-  %1802 = load i32, ptr %1801, align 4
-  %1803 = sext i32 %1802 to i64
-  br label %1805
-1804:
-  br i1 %1735, label %1783, label %1786
-1805:
-  %1806 = phi i64 [ %1785, %1783 ], [ %1803, %1789 ], [ %1787, %1786 ]
-  br i1 %1744, label %1967, label %1970
-1807:
-  %1808 = phi i64 [ %1765, %1782 ], [ %1721, %1733 ]
-  br i1 %1740, label %1811, label %1809
-1809:
-  %1810 = sub nsw i64 %1722, %1723
-  br label %2013
-1811:
-  %1812 = icmp eq i64 %1743, 4
-  %1813 = load i64, ptr %24, align 8
-  %1814 = shl nsw i64 %1722, 1
-  br i1 %1812, label %1817, label %1815
-1815:
-  %1816 = shl nsw i64 %1723, 1
-  br label %1910
-1817:
-  %1818 = add i64 %1813, 4
-  %1819 = add i64 %1818, %1814
-  %1820 = inttoptr i64 %1819 to ptr
-  %1821 = load i32, ptr %1820, align 4
-  %1822 = shl nsw i64 %1723, 1
-  %1823 = add i64 %1818, %1822
-  %1824 = inttoptr i64 %1823 to ptr
-  %1825 = load i32, ptr %1824, align 4
-  %1826 = icmp eq i32 %1821, %1825
-  br i1 %1826, label %1910, label %1827
-1827:
-  %1828 = add nsw i64 %1813, %1814
-  %1829 = add i64 %1828, 4
-  %1830 = inttoptr i64 %1829 to ptr
-  %1831 = load i32, ptr %1830, align 4
-  %1832 = zext i32 %1831 to i64
-  %1833 = shl nuw nsw i64 %1832, 1
-  %1834 = add nsw i64 %1833, %1813
-  %1835 = add i64 %1834, 4
-  %1836 = inttoptr i64 %1835 to ptr
-  %1837 = load i32, ptr %1836, align 4
-  %1838 = add nsw i64 %1813, %1822
-  %1839 = add i64 %1838, 4
-  %1840 = inttoptr i64 %1839 to ptr
-  %1841 = load i32, ptr %1840, align 4
-  %1842 = zext i32 %1841 to i64
-  %1843 = shl nuw nsw i64 %1842, 1
-  %1844 = add nsw i64 %1843, %1813
-  %1845 = add i64 %1844, 4
-  %1846 = inttoptr i64 %1845 to ptr
-  %1847 = load i32, ptr %1846, align 4
-  %1848 = icmp eq i32 %1847, 6
-  %1849 = icmp eq i32 %1837, 6
-  %1850 = and i1 %1849, %1848
-  br i1 %1850, label %1910, label %1851
-1851:
-  %1852 = inttoptr i64 %1844 to ptr
-  %1853 = load i32, ptr %1852, align 4
-  %1854 = icmp ult i32 %1853, 2
-  br i1 %1854, label %1879, label %1855
-1855:
-  %1856 = and i64 %1722, 5
-  %1857 = icmp eq i64 %1856, 4
-  br i1 %1857, label %1858, label %1872
-1858:
-  %1859 = inttoptr i64 %1828 to ptr
-  %1860 = load i32, ptr %1859, align 4
-  %1861 = and i32 %1860, 1
-  %1862 = icmp eq i32 %1861, 0
-  br i1 %1862, label %1872, label %1863
-1863:
-  %1864 = xor i32 %1860, %1853
-  %1865 = icmp ult i32 %1864, 2
-  br i1 %1865, label %1866, label %1879
-1866:
-  %1867 = add nsw i64 %1844, 8
-  %1868 = inttoptr i64 %1867 to ptr
-  %1869 = load i32, ptr %1868, align 4
-  %1870 = and i32 %1869, 1
-  %1871 = icmp eq i32 %1870, 0
-  br i1 %1871, label %1907, label %1879
-1872:
-  %1873 = add nsw i64 %1834, 8
-  %1874 = inttoptr i64 %1873 to ptr
-  %1875 = load i32, ptr %1874, align 4
-  %1876 = and i32 %1875, 255
-  %1877 = icmp ne i32 %1876, 6
-  %1878 = or i1 %1877, %1848
-  br i1 %1878, label %1879, label %1907
-1879:
-  %1880 = inttoptr i64 %1834 to ptr
-  %1881 = load i32, ptr %1880, align 4
-  %1882 = icmp ult i32 %1881, 2
-  br i1 %1882, label %1910, label %1883
-1883:
-  %1884 = and i64 %1723, 7
-  %1885 = icmp eq i64 %1884, 4
-  br i1 %1885, label %1886, label %1900
-1886:
-  %1887 = inttoptr i64 %1838 to ptr
-  %1888 = load i32, ptr %1887, align 4
-  %1889 = and i32 %1888, 1
-  %1890 = icmp eq i32 %1889, 0
-  br i1 %1890, label %1900, label %1891
-1891:
-  %1892 = xor i32 %1888, %1881
-  %1893 = icmp ult i32 %1892, 2
-  br i1 %1893, label %1894, label %1910
-1894:
-  %1895 = add nsw i64 %1834, 8
-  %1896 = inttoptr i64 %1895 to ptr
-  %1897 = load i32, ptr %1896, align 4
-  %1898 = and i32 %1897, 1
-  %1899 = icmp eq i32 %1898, 0
-  br i1 %1899, label %1907, label %1910
-1900:
-  %1901 = add nsw i64 %1844, 8
-  %1902 = inttoptr i64 %1901 to ptr
-  %1903 = load i32, ptr %1902, align 4
-  %1904 = and i32 %1903, 255
-  %1905 = icmp eq i32 %1904, 6
-  br i1 %1905, label %1906, label %1910
-1906:
-  br i1 %1849, label %1910, label %1907
-1907:
-  %1908 = or i64 %1808, 1
-  store i64 %1908, ptr %1714, align 8
-  %1909 = load i64, ptr %24, align 8
-  br label %1910
-1910:
-  %1911 = phi i64 [ %1816, %1815 ], [ %1822, %1900 ], [ %1822, %1879 ], [ %1822, %1891 ], [ %1822, %1827 ], [ %1822, %1906 ], [ %1822, %1907 ], [ %1822, %1817 ], [ %1822, %1894 ]
-  %1912 = phi i64 [ %1813, %1815 ], [ %1813, %1900 ], [ %1813, %1879 ], [ %1813, %1891 ], [ %1813, %1827 ], [ %1813, %1906 ], [ %1909, %1907 ], [ %1813, %1817 ], [ %1813, %1894 ]
-  %1913 = phi i64 [ %1808, %1815 ], [ %1808, %1900 ], [ %1808, %1879 ], [ %1808, %1891 ], [ %1808, %1827 ], [ %1808, %1906 ], [ %1908, %1907 ], [ %1808, %1817 ], [ %1808, %1894 ]
-  %1914 = phi i1 [ false, %1815 ], [ true, %1900 ], [ true, %1879 ], [ true, %1891 ], [ true, %1827 ], [ true, %1906 ], [ true, %1907 ], [ false, %1817 ], [ true, %1894 ]
-  %1915 = add nsw i64 %1912, %1814
-  %1916 = inttoptr i64 %1915 to ptr
-  %1917 = load i32, ptr %1916, align 4
-  %1918 = lshr i32 %1917, 1
-  %1919 = zext nneg i32 %1918 to i64
-  %1920 = add nsw i64 %1912, %1911
-  %1921 = inttoptr i64 %1920 to ptr
-  %1922 = load i32, ptr %1921, align 4
-  %1923 = lshr i32 %1922, 1
-  %1924 = icmp eq i32 %1918, %1923
-  br i1 %1924, label %1928, label %1925
-1925:
-  %1926 = zext nneg i32 %1923 to i64
-  %1927 = sub nsw i64 %1919, %1926
-  br label %2013
-1928:
-  br i1 %1914, label %1929, label %1932
-1929:
-  %1930 = add i64 %1915, 4
-  %1931 = add i64 %1920, 4
-  br label %1941
-1932:
-  %1933 = add nsw i64 %1915, 8
-  %1934 = add nsw i64 %1920, 8
-  br label %1991
-1935:
-  %1936 = sub nsw i64 %1722, %1723
-  br label %2013
-1937:
-  %1938 = shl i64 %2011, 2
-  %1939 = add i64 %1938, %1933
-  %1940 = add i64 %1938, %1934
-  br label %1941
-1941:
-  %1942 = phi i64 [ %1931, %1929 ], [ %1940, %1937 ]
-  %1943 = phi i64 [ %1930, %1929 ], [ %1939, %1937 ]
-  %1944 = inttoptr i64 %1943 to ptr
-  %1945 = load i32, ptr %1944, align 4
-  %1946 = zext i32 %1945 to i64
-  %1947 = inttoptr i64 %1942 to ptr
-  %1948 = load i32, ptr %1947, align 4
-  %1949 = zext i32 %1948 to i64
-  %1950 = icmp eq i32 %1945, %1948
-  br i1 %1950, label %1719, label %1720
-1951:
-  %1952 = icmp samesign ult i64 %1752, 7
-  br i1 %1952, label %1953, label %1956
-1953:
-  %1954 = getelementptr inbounds nuw i64, ptr @0, i64 %1752
-  %1955 = load i64, ptr %1954, align 8
-  br label %1956
-1956:
-  %1957 = phi i64 [ %1955, %1953 ], [ 2, %1771 ], [ 0, %1951 ]
-  %1958 = icmp eq i64 %1772, %1957
-  br i1 %1958, label %1782, label %1774
-1959:
-  %1960 = icmp samesign ult i64 %1752, 7
-  br i1 %1960, label %1961, label %1964
-1961:
-  %1962 = getelementptr inbounds nuw i64, ptr @1, i64 %1752
-  %1963 = load i64, ptr %1962, align 8
-  br label %1964
-1964:
-  %1965 = phi i64 [ %1963, %1961 ], [ -2, %1780 ], [ 0, %1959 ]
-  %1966 = add nsw i64 %1965, %1781
-  br label %2013
-1967:
-  %1968 = shl i64 %1723, 32
-  %1969 = ashr i64 %1968, 33
-  br label %1988
-1970:
-  %1971 = ashr i64 %1723, 32
-  %1972 = icmp eq i64 %1971, 0
-  br i1 %1972, label %1973, label %1988
-1973:
-  %1974 = load i64, ptr %24, align 8
-  %1975 = add i64 %1974, 200
-  %1976 = inttoptr i64 %1975 to ptr
-  %1977 = load i64, ptr %1976, align 8
-  %1978 = lshr i64 %1723, 8
-  %1979 = xor i64 %1978, -1
-  %1980 = shl nsw i64 %1979, 3
-  %1981 = add i64 %1977, %1980
-  %1982 = inttoptr i64 %1981 to ptr
-  %1983 = load i64, ptr %1982, align 8
-  %1984 = add nsw i64 %1983, 40
-  %1985 = inttoptr i64 %1984 to ptr
-  %1986 = load i32, ptr %1985, align 4
-  %1987 = sext i32 %1986 to i64
-  br label %1988
-1988:
-  %1989 = phi i64 [ %1969, %1967 ], [ %1987, %1973 ], [ %1971, %1970 ]
-  %1990 = sub nsw i64 %1806, %1989
-  br label %2013
-1991:
-  %1992 = phi i64 [ 0, %1932 ], [ %2008, %2007 ]
-  %1993 = shl nsw i64 %1992, 2
-  %1994 = add nsw i64 %1993, %1933
-  %1995 = add nsw i64 %1993, %1934
-  %1996 = inttoptr i64 %1994 to ptr
-  %1997 = load <8 x i32>, ptr %1996, align 4
-  %1998 = inttoptr i64 %1995 to ptr
-  %1999 = load <8 x i32>, ptr %1998, align 4
-  %2000 = icmp ne <8 x i32> %1997, %1999
-  %2001 = bitcast <8 x i1> %2000 to i8
-  %2002 = icmp eq i8 %2001, 0
-  br i1 %2002, label %2007, label %2003
-2003:
-  %2004 = tail call i8 @llvm.cttz.i8(i8 %2001, i1 true)
-  %2005 = zext nneg i8 %2004 to i64
-  %2006 = or disjoint i64 %1992, %2005
-  br label %2010
-2007:
-  %2008 = add nuw nsw i64 %1992, 8
-  %2009 = icmp samesign ult i64 %2008, %1919
-  br i1 %2009, label %1991, label %2010
-2010:
-  %2011 = phi i64 [ %2006, %2003 ], [ %2008, %2007 ]
-  %2012 = icmp slt i64 %2011, %1919
-  br i1 %2012, label %1937, label %1935
-2013:
-  %2014 = phi i64 [ %1732, %1727 ], [ %1966, %1964 ], [ %1990, %1988 ], [ %1810, %1809 ], [ %1927, %1925 ], [ %1936, %1935 ]
-  store i64 %1717, ptr %1714, align 8
-  %2015 = icmp sgt i64 %2014, -1
-  br i1 %2015, label %2019, label %2018
-2016:
-  %2017 = icmp slt i64 %2131, %2047
-  br i1 %2017, label %2018, label %2019
-2018:
-  store i64 %1695, ptr %1694, align 8
-  br label %2019
-2019:
-  %2020 = phi i64 [ %2131, %2018 ], [ %2047, %2016 ], [ %2047, %2013 ], [ %2047, %1719 ]
-  %2021 = icmp eq i64 %2131, %2020
-  br i1 %2021, label %2022, label %2044
-2022:
-  %2023 = load i64, ptr %1694, align 8
-  %2024 = inttoptr i64 %2023 to ptr
-  store i32 %2055, ptr %2024, align 4
-  %2025 = add nsw i64 %2023, 4
-  store i64 %2025, ptr %1694, align 8
-  br label %2044
-2026:
-  %2027 = load i64, ptr %1694, align 8
-  %2028 = load i64, ptr %24, align 8
-  %2029 = add nsw i64 %2028, %1691
-  %2030 = inttoptr i64 %2029 to ptr
-  br label %2031
-2031:
-  %2032 = phi ptr [ %2030, %2026 ], [ %1690, %1689 ]
-  %2033 = phi i64 [ %2027, %2026 ], [ %1695, %1689 ]
-  %2034 = phi i64 [ %2020, %2026 ], [ 0, %1689 ]
-  %2035 = sub nsw i64 %2033, %1695
-  %2036 = load i32, ptr %2032, align 4
-  %2037 = lshr i32 %2036, 1
-  %2038 = zext nneg i32 %2037 to i64
-  %2039 = shl nuw nsw i64 %2038, 2
-  %2040 = icmp eq i64 %2035, %2039
-  br i1 %2040, label %2041, label %2042
-2041:
-  store i64 %1695, ptr %1694, align 8
-  br label %2235
-2042:
-  store i64 0, ptr %20, align 8
-  call fastcc void @6(ptr %20, i64 %1, i64 %1695, i64 0)
-  %2043 = load i64, ptr %20, align 8
-  br label %2235
-2044:
-  %2045 = icmp eq i64 %2049, %1700
-  br i1 %2045, label %2026, label %2046
-2046:
-  %2047 = phi i64 [ 0, %1699 ], [ %2020, %2044 ]
-  %2048 = phi i64 [ 0, %1699 ], [ %2049, %2044 ]
-  %2049 = add nuw nsw i64 %2048, 1
-  %2050 = load i64, ptr %24, align 8
-  %2051 = shl i64 %2048, 2
-  %2052 = add i64 %1701, %2051
-  %2053 = add i64 %2052, %2050
-  %2054 = inttoptr i64 %2053 to ptr
-  %2055 = load i32, ptr %2054, align 4
-  %2056 = zext i32 %2055 to i64
-  store i64 0, ptr %19, align 8
-  %2057 = add i64 %2050, 376
-  %2058 = inttoptr i64 %2057 to ptr
-  %2059 = load i64, ptr %2058, align 8
-  %2060 = icmp eq i64 %2059, %2056
-  br i1 %2060, label %2130, label %2105
-2061:
-  br i1 %1706, label %2130, label %2062
-2062:
-  %2063 = shl nuw nsw i64 %2056, 1
-  %2064 = add nsw i64 %2063, %2050
-  %2065 = add i64 %2064, 4
-  %2066 = inttoptr i64 %2065 to ptr
-  %2067 = load i32, ptr %2066, align 4
-  %2068 = zext i32 %2067 to i64
-  %2069 = shl nuw nsw i64 %2068, 1
-  %2070 = add nsw i64 %2069, %2050
-  %2071 = add nsw i64 %2070, 8
-  %2072 = inttoptr i64 %2070 to ptr
-  %2073 = load i32, ptr %2072, align 4
-  %2074 = lshr i32 %2073, 1
-  %2075 = zext nneg i32 %2074 to i64
-  br label %2106
-2076:
-  %2077 = add nsw i64 %2064, 8
-  %2078 = shl i64 %2123, 2
-  %2079 = add i64 %2077, %2078
-  %2080 = inttoptr i64 %2079 to ptr
-  %2081 = load i32, ptr %2080, align 4
-  %2082 = zext i32 %2081 to i64
-  br label %2125
-2083:
-  %2084 = xor i64 %2056, -2960836687051489901
-  %2085 = zext i64 %2084 to i128
-  %2086 = mul nuw i128 %2085, %1711
-  %2087 = lshr i128 %2086, 64
-  %2088 = xor i128 %2087, %2086
-  %2089 = trunc i128 %2088 to i64
-  %2090 = add i64 %2050, 464
-  %2091 = inttoptr i64 %2090 to ptr
-  %2092 = load i64, ptr %2091, align 8
-  %2093 = add nsw i64 %2092, -16
-  %2094 = and i64 %2093, %2089
-  %2095 = add nsw i64 %1712, %2094
-  %2096 = inttoptr i64 %2095 to ptr
-  %2097 = load i64, ptr %2096, align 8
-  %2098 = shl nuw i64 %2056, 32
-  %2099 = or disjoint i64 %2098, %2
-  %2100 = icmp eq i64 %2097, %2099
-  br i1 %2100, label %2101, label %2128
-2101:
-  %2102 = add i64 %2095, 8
-  %2103 = inttoptr i64 %2102 to ptr
-  %2104 = load i64, ptr %2103, align 8
-  br label %2125
-2105:
-  br i1 %1670, label %2083, label %2061
-2106:
-  %2107 = phi i64 [ 0, %2062 ], [ %2120, %2119 ]
-  %2108 = shl nsw i64 %2107, 2
-  %2109 = add nsw i64 %2071, %2108
-  %2110 = inttoptr i64 %2109 to ptr
-  %2111 = load <8 x i32>, ptr %2110, align 4
-  %2112 = icmp eq <8 x i32> %2111, %1709
-  %2113 = bitcast <8 x i1> %2112 to i8
-  %2114 = icmp eq i8 %2113, 0
-  br i1 %2114, label %2119, label %2115
-2115:
-  %2116 = tail call i8 @llvm.cttz.i8(i8 %2113, i1 true)
-  %2117 = zext nneg i8 %2116 to i64
-  %2118 = or disjoint i64 %2107, %2117
-  br label %2122
-2119:
-  %2120 = add nuw nsw i64 %2107, 8
-  %2121 = icmp samesign ult i64 %2120, %2075
-  br i1 %2121, label %2106, label %2122
-2122:
-  %2123 = phi i64 [ %2118, %2115 ], [ %2120, %2119 ]
-  %2124 = icmp slt i64 %2123, %2075
-  br i1 %2124, label %2076, label %2125
-2125:
-  %2126 = phi i64 [ %2104, %2101 ], [ %2, %2122 ], [ %2082, %2076 ]
-  %2127 = icmp eq i64 %2126, 0
-  br i1 %2127, label %2128, label %2130
-2128:
-  call fastcc void @10(ptr %19, i64 %1, i64 %2, i64 %2056)
-  %2129 = load i64, ptr %19, align 8
-  br label %2130
-2130:
-  %2131 = phi i64 [ %2, %2046 ], [ %2126, %2125 ], [ %2129, %2128 ], [ %2, %2061 ]
-  %2132 = icmp eq i64 %2048, 0
-  br i1 %2132, label %2018, label %1715
-2133:
-  %2134 = phi i64 [ %2238, %2235 ], [ %1666, %1665 ], [ %1135, %1134 ], [ %2229, %2226 ]
-  store i64 %2134, ptr %0, align 8
-  ret void
-2135:
-  %2136 = add nsw i64 %27, 8
-  %2137 = inttoptr i64 %2136 to ptr
-  %2138 = load i32, ptr %2137, align 4
-  %2139 = zext i32 %2138 to i64
-  %2140 = add i64 %26, 376
-  %2141 = inttoptr i64 %2140 to ptr
-  %2142 = load i64, ptr %2141, align 8
-  %2143 = icmp eq i64 %2142, %2139
-  br i1 %2143, label %2226, label %2144
-2144:
-  %2145 = and i64 %2, 3
-  %2146 = icmp eq i64 %2145, 0
-  br i1 %2146, label %2177, label %2147
-2147:
-  %2148 = and i64 %2, 1
-  %2149 = icmp ne i64 %2148, 0
-  %2150 = and i64 %2, 254
-  %2151 = icmp samesign ult i64 %2150, 6
-  %2152 = select i1 %2149, i1 true, i1 %2151
-  br i1 %2152, label %2226, label %2153
-2153:
-  %2154 = shl nuw nsw i64 %2139, 1
-  %2155 = add nsw i64 %2154, %26
-  %2156 = add i64 %2155, 4
-  %2157 = inttoptr i64 %2156 to ptr
-  %2158 = load i32, ptr %2157, align 4
-  %2159 = zext i32 %2158 to i64
-  %2160 = shl nuw nsw i64 %2159, 1
-  %2161 = add nsw i64 %2160, %26
-  %2162 = add nsw i64 %2161, 8
-  %2163 = inttoptr i64 %2161 to ptr
-  %2164 = load i32, ptr %2163, align 4
-  %2165 = lshr i32 %2164, 1
-  %2166 = zext nneg i32 %2165 to i64
-  %2167 = trunc nuw i64 %2 to i32
-  %2168 = insertelement <8 x i32> poison, i32 %2167, i64 0
-  %2169 = shufflevector <8 x i32> %2168, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %2202
-2170:
-  %2171 = add nsw i64 %2155, 8
-  %2172 = shl i64 %2219, 2
-  %2173 = add i64 %2171, %2172
-  %2174 = inttoptr i64 %2173 to ptr
-  %2175 = load i32, ptr %2174, align 4
-  %2176 = zext i32 %2175 to i64
-  br label %2221
-2177:
-  %2178 = xor i64 %2, -7046029254386353131
-  %2179 = xor i64 %2139, -2960836687051489901
-  %2180 = zext i64 %2178 to i128
-  %2181 = zext i64 %2179 to i128
-  %2182 = mul nuw i128 %2181, %2180
-  %2183 = lshr i128 %2182, 64
-  %2184 = xor i128 %2183, %2182
-  %2185 = trunc i128 %2184 to i64
-  %2186 = add i64 %26, 464
-  %2187 = inttoptr i64 %2186 to ptr
-  %2188 = load i64, ptr %2187, align 8
-  %2189 = add nsw i64 %1, 36413952
-  %2190 = add nsw i64 %2188, -16
-  %2191 = and i64 %2190, %2185
-  %2192 = add nsw i64 %2189, %2191
-  %2193 = inttoptr i64 %2192 to ptr
-  %2194 = load i64, ptr %2193, align 8
-  %2195 = shl nuw i64 %2139, 32
-  %2196 = or disjoint i64 %2195, %2
-  %2197 = icmp eq i64 %2194, %2196
-  br i1 %2197, label %2198, label %2224
-2198:
-  %2199 = add i64 %2192, 8
-  %2200 = inttoptr i64 %2199 to ptr
-  %2201 = load i64, ptr %2200, align 8
-  br label %2221
-2202:
-  %2203 = phi i64 [ 0, %2153 ], [ %2216, %2215 ]
-  %2204 = shl nsw i64 %2203, 2
-  %2205 = add nsw i64 %2162, %2204
-  %2206 = inttoptr i64 %2205 to ptr
-  %2207 = load <8 x i32>, ptr %2206, align 4
-  %2208 = icmp eq <8 x i32> %2207, %2169
-  %2209 = bitcast <8 x i1> %2208 to i8
-  %2210 = icmp eq i8 %2209, 0
-  br i1 %2210, label %2215, label %2211
-2211:
-  %2212 = tail call i8 @llvm.cttz.i8(i8 %2209, i1 true)
-  %2213 = zext nneg i8 %2212 to i64
-  %2214 = or disjoint i64 %2203, %2213
-  br label %2218
-2215:
-  %2216 = add nuw nsw i64 %2203, 8
-  %2217 = icmp samesign ult i64 %2216, %2166
-  br i1 %2217, label %2202, label %2218
-2218:
-  %2219 = phi i64 [ %2214, %2211 ], [ %2216, %2215 ]
-  %2220 = icmp slt i64 %2219, %2166
-  br i1 %2220, label %2170, label %2221
-2221:
-  %2222 = phi i64 [ %2201, %2198 ], [ %2, %2218 ], [ %2176, %2170 ]
-  %2223 = icmp eq i64 %2222, 0
-  br i1 %2223, label %2224, label %2226
-2224:
-  store i64 0, ptr %21, align 8
-  call fastcc void @10(ptr %21, i64 %1, i64 %2, i64 %2139)
-  %2225 = load i64, ptr %21, align 8
-  br label %2226
-2226:
-  %2227 = phi i64 [ %2, %2135 ], [ %2222, %2221 ], [ %2225, %2224 ], [ %2, %2147 ]
-  %2228 = shl i64 %3, 32
-  %2229 = or i64 %2227, %2228
-  br label %2133
-2230:
-  %2231 = add i64 %1673, 4
-  %2232 = inttoptr i64 %2231 to ptr
-  %2233 = load i32, ptr %2232, align 4
-  %2234 = zext i32 %2233 to i64
-  br label %1682
-2235:
-  %2236 = phi i64 [ %2043, %2042 ], [ %1692, %2041 ]
-  %2237 = shl i64 %2236, 32
-  %2238 = or i64 %2237, %2034
-  br label %2133
-}
-define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+define internal fastcc void @find_names_2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   %5 = alloca i64, align 8
   %6 = and i64 %2, 3
@@ -3780,7 +1513,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %25 = load i32, ptr %24, align 4
   %26 = lshr i32 %25, 1
   %27 = zext nneg i32 %26 to i64
-  %28 = trunc nuw i64 %2 to i32
+  %28 = trunc i64 %2 to i32
   %29 = insertelement <8 x i32> poison, i32 %28, i64 0
   %30 = shufflevector <8 x i32> %29, <8 x i32> poison, <8 x i32> zeroinitializer
   br label %76
@@ -3801,7 +1534,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %43 = add i64 %42, 464
   %44 = inttoptr i64 %43 to ptr
   %45 = load i64, ptr %44, align 8
-  %46 = add nsw i64 %1, 36413952
+  %46 = add nsw i64 %1, 36418048
   %47 = add nsw i64 %45, -16
   %48 = and i64 %47, %39
   %49 = add nsw i64 %46, %48
@@ -3817,7 +1550,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
 57:
   %58 = and i64 %2, 4
   %59 = icmp eq i64 %58, 0
-  %60 = shl nuw nsw i64 %2, 1
+  %60 = shl nsw i64 %2, 1
   br i1 %59, label %61, label %97
 61:
   %62 = phi i64 [ %104, %97 ], [ %42, %57 ]
@@ -3830,7 +1563,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   br i1 %68, label %72, label %69
 69:
   %70 = zext nneg i32 %67 to i64
-  %71 = add nuw nsw i64 %60, 8
+  %71 = add i64 %60, 8
   br label %105
 72:
   %73 = phi i64 [ %63, %61 ], [ %117, %105 ]
@@ -3871,7 +1604,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %101 = load i32, ptr %100, align 4
   %102 = zext i32 %101 to i64
   store i64 0, ptr %4, align 8
-  call fastcc void @5(ptr %4, i64 %1, i64 %102)
+  call fastcc void @find_names_2(ptr %4, i64 %1, i64 %102)
   %103 = load i64, ptr %4, align 8
   %104 = load i64, ptr %41, align 8
   br label %61
@@ -3881,19 +1614,1083 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %108 = add nuw nsw i64 %107, 1
   %109 = shl i64 %107, 2
   %110 = load i64, ptr %41, align 8
-  %111 = add nuw nsw i64 %71, %109
+  %111 = add i64 %71, %109
   %112 = add i64 %111, %110
   %113 = inttoptr i64 %112 to ptr
   %114 = load i32, ptr %113, align 4
   %115 = zext i32 %114 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @5(ptr %5, i64 %1, i64 %115)
+  call fastcc void @find_names_2(ptr %5, i64 %1, i64 %115)
   %116 = load i64, ptr %5, align 8
   %117 = or i64 %116, %106
   %118 = icmp eq i64 %108, %70
   br i1 %118, label %72, label %105
 }
-define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @rename_object_3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = alloca i64, align 8
+  %9 = alloca i64, align 8
+  %10 = alloca i64, align 8
+  %11 = alloca i64, align 8
+  %12 = add i64 %1, 40
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = icmp eq i64 %14, 0
+  br i1 %15, label %18, label %16
+16:
+  %17 = phi i64 [ %275, %478 ], [ 0, %4 ], [ 0, %274 ]
+  store i64 %17, ptr %0, align 8
+  ret void
+18:
+  %19 = add i64 %1, 48
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = add i64 %1, 32
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = shl nsw i64 %2, 1
+  %26 = add nsw i64 %24, %25
+  %27 = add nsw i64 %26, 8
+  %28 = inttoptr i64 %26 to ptr
+  %29 = load i32, ptr %28, align 4
+  %30 = lshr i32 %29, 1
+  %31 = zext nneg i32 %30 to i64
+  %32 = and i64 %2, 7
+  %33 = icmp eq i64 %32, 0
+  br i1 %33, label %34, label %145
+34:
+  %35 = icmp eq i32 %30, 0
+  br i1 %35, label %122, label %36
+36:
+  %37 = shl nuw nsw i64 %3, 1
+  %38 = xor i64 %3, -2960836687051489901
+  %39 = zext i64 %38 to i128
+  %40 = add nsw i64 %1, 36418048
+  %41 = shl nuw i64 %3, 32
+  br label %278
+42:
+  %43 = and i32 %285, 1
+  %44 = icmp ne i32 %43, 0
+  %45 = and i64 %286, 254
+  %46 = icmp samesign ult i64 %45, 6
+  %47 = select i1 %44, i1 true, i1 %46
+  br i1 %47, label %115, label %48
+48:
+  %49 = load i64, ptr %23, align 8
+  %50 = add nsw i64 %49, %37
+  %51 = add i64 %50, 4
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load i32, ptr %52, align 4
+  %54 = zext i32 %53 to i64
+  %55 = shl nuw nsw i64 %54, 1
+  %56 = add nsw i64 %55, %49
+  %57 = add nsw i64 %56, 8
+  %58 = inttoptr i64 %56 to ptr
+  %59 = load i32, ptr %58, align 4
+  %60 = lshr i32 %59, 1
+  %61 = zext nneg i32 %60 to i64
+  %62 = insertelement <8 x i32> poison, i32 %285, i64 0
+  %63 = shufflevector <8 x i32> %62, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %93
+64:
+  %65 = add nsw i64 %50, 8
+  %66 = shl i64 %110, 2
+  %67 = add i64 %65, %66
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i32, ptr %68, align 4
+  %70 = zext i32 %69 to i64
+  br label %289
+71:
+  %72 = xor i64 %286, -7046029254386353131
+  %73 = zext i64 %72 to i128
+  %74 = mul nuw i128 %73, %39
+  %75 = lshr i128 %74, 64
+  %76 = xor i128 %75, %74
+  %77 = trunc i128 %76 to i64
+  %78 = load i64, ptr %23, align 8
+  %79 = add i64 %78, 464
+  %80 = inttoptr i64 %79 to ptr
+  %81 = load i64, ptr %80, align 8
+  %82 = add nsw i64 %81, -16
+  %83 = and i64 %82, %77
+  %84 = add nsw i64 %40, %83
+  %85 = inttoptr i64 %84 to ptr
+  %86 = load i64, ptr %85, align 8
+  %87 = or disjoint i64 %41, %286
+  %88 = icmp eq i64 %86, %87
+  br i1 %88, label %89, label %112
+89:
+  %90 = add i64 %84, 8
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  br label %289
+93:
+  %94 = phi i64 [ 0, %48 ], [ %107, %106 ]
+  %95 = shl nsw i64 %94, 2
+  %96 = add nsw i64 %57, %95
+  %97 = inttoptr i64 %96 to ptr
+  %98 = load <8 x i32>, ptr %97, align 4
+  %99 = icmp eq <8 x i32> %98, %63
+  %100 = bitcast <8 x i1> %99 to i8
+  %101 = icmp eq i8 %100, 0
+  br i1 %101, label %106, label %102
+102:
+  %103 = tail call i8 @llvm.cttz.i8(i8 %100, i1 true)
+  %104 = zext nneg i8 %103 to i64
+  %105 = or disjoint i64 %94, %104
+  br label %109
+106:
+  %107 = add nuw nsw i64 %94, 8
+  %108 = icmp samesign ult i64 %107, %61
+  br i1 %108, label %93, label %109
+109:
+  %110 = phi i64 [ %105, %102 ], [ %107, %106 ]
+  %111 = icmp slt i64 %110, %61
+  br i1 %111, label %64, label %289
+112:
+  store i64 0, ptr %5, align 8
+  call fastcc void @rename_object_3(ptr %5, i64 %1, i64 %286, i64 %3)
+  %113 = load i64, ptr %5, align 8
+  %114 = load i64, ptr %20, align 8
+  br label %115
+115:
+  %116 = phi i64 [ %279, %289 ], [ %114, %112 ], [ %279, %42 ]
+  %117 = phi i64 [ %290, %289 ], [ %113, %112 ], [ %286, %42 ]
+  %118 = trunc i64 %117 to i32
+  %119 = inttoptr i64 %116 to ptr
+  store i32 %118, ptr %119, align 4
+  %120 = add nsw i64 %116, 4
+  store i64 %120, ptr %20, align 8
+  %121 = icmp eq i64 %281, %31
+  br i1 %121, label %122, label %278
+122:
+  br label %123
+123:
+  %124 = phi i64 [ %141, %140 ], [ 0, %122 ]
+  %125 = shl nsw i64 %124, 2
+  %126 = add nsw i64 %125, %21
+  %127 = add nsw i64 %125, %27
+  %128 = inttoptr i64 %126 to ptr
+  %129 = load <8 x i32>, ptr %128, align 4
+  %130 = inttoptr i64 %127 to ptr
+  %131 = load <8 x i32>, ptr %130, align 4
+  %132 = icmp ne <8 x i32> %129, %131
+  %133 = bitcast <8 x i1> %132 to i8
+  %134 = icmp eq i8 %133, 0
+  br i1 %134, label %140, label %135
+135:
+  %136 = tail call i8 @llvm.cttz.i8(i8 %133, i1 true)
+  %137 = zext nneg i8 %136 to i64
+  %138 = or disjoint i64 %124, %137
+  %139 = icmp samesign ult i64 %138, %31
+  br i1 %139, label %143, label %274
+140:
+  %141 = add nuw nsw i64 %124, 8
+  %142 = icmp samesign ult i64 %141, %31
+  br i1 %142, label %123, label %274
+143:
+  store i64 0, ptr %6, align 8
+  call fastcc void @intern_set_4(ptr %6, i64 %1, i64 %21)
+  %144 = load i64, ptr %6, align 8
+  br label %274
+145:
+  %146 = add i64 %26, 4
+  %147 = inttoptr i64 %146 to ptr
+  %148 = load i32, ptr %147, align 4
+  %149 = zext i32 %148 to i64
+  %150 = and i64 %149, 3
+  %151 = icmp eq i64 %150, 0
+  br i1 %151, label %321, label %292
+152:
+  store i64 0, ptr %7, align 8
+  call fastcc void @rename_object_3(ptr %7, i64 %1, i64 %149, i64 %3)
+  %153 = load i64, ptr %7, align 8
+  br label %368
+154:
+  store i64 0, ptr %8, align 8
+  call fastcc void @rename_object_3(ptr %8, i64 %1, i64 %392, i64 %3)
+  %155 = load i64, ptr %8, align 8
+  %156 = load i64, ptr %23, align 8
+  br label %466
+157:
+  store i64 0, ptr %9, align 8
+  call fastcc void @find_position_5(ptr %9, i64 %1, i64 %369, i64 %468)
+  %158 = load i64, ptr %9, align 8
+  %159 = tail call i64 @llvm.smax.i64(i64 %158, i64 0)
+  br label %160
+160:
+  %161 = phi i64 [ %159, %157 ], [ %384, %466 ]
+  %162 = add i64 %387, %27
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load i32, ptr %163, align 4
+  %165 = zext i32 %164 to i64
+  %166 = and i64 %165, 3
+  %167 = icmp eq i64 %166, 0
+  br i1 %167, label %197, label %168
+168:
+  %169 = and i32 %164, 1
+  %170 = icmp ne i32 %169, 0
+  %171 = and i64 %165, 254
+  %172 = icmp samesign ult i64 %171, 6
+  %173 = select i1 %170, i1 true, i1 %172
+  br i1 %173, label %240, label %174
+174:
+  %175 = load i64, ptr %23, align 8
+  %176 = add nsw i64 %175, %376
+  %177 = add i64 %176, 4
+  %178 = inttoptr i64 %177 to ptr
+  %179 = load i32, ptr %178, align 4
+  %180 = zext i32 %179 to i64
+  %181 = shl nuw nsw i64 %180, 1
+  %182 = add nsw i64 %181, %175
+  %183 = add nsw i64 %182, 8
+  %184 = inttoptr i64 %182 to ptr
+  %185 = load i32, ptr %184, align 4
+  %186 = lshr i32 %185, 1
+  %187 = zext nneg i32 %186 to i64
+  %188 = insertelement <8 x i32> poison, i32 %164, i64 0
+  %189 = shufflevector <8 x i32> %188, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %219
+190:
+  %191 = add nsw i64 %176, 8
+  %192 = shl i64 %236, 2
+  %193 = add i64 %191, %192
+  %194 = inttoptr i64 %193 to ptr
+  %195 = load i32, ptr %194, align 4
+  %196 = zext i32 %195 to i64
+  br label %475
+197:
+  %198 = xor i64 %165, -7046029254386353131
+  %199 = zext i64 %198 to i128
+  %200 = mul nuw i128 %199, %378
+  %201 = lshr i128 %200, 64
+  %202 = xor i128 %201, %200
+  %203 = trunc i128 %202 to i64
+  %204 = load i64, ptr %23, align 8
+  %205 = add i64 %204, 464
+  %206 = inttoptr i64 %205 to ptr
+  %207 = load i64, ptr %206, align 8
+  %208 = add nsw i64 %207, -16
+  %209 = and i64 %208, %203
+  %210 = add nsw i64 %379, %209
+  %211 = inttoptr i64 %210 to ptr
+  %212 = load i64, ptr %211, align 8
+  %213 = or disjoint i64 %380, %165
+  %214 = icmp eq i64 %212, %213
+  br i1 %214, label %215, label %238
+215:
+  %216 = add i64 %210, 8
+  %217 = inttoptr i64 %216 to ptr
+  %218 = load i64, ptr %217, align 8
+  br label %475
+219:
+  %220 = phi i64 [ 0, %174 ], [ %233, %232 ]
+  %221 = shl nsw i64 %220, 2
+  %222 = add nsw i64 %183, %221
+  %223 = inttoptr i64 %222 to ptr
+  %224 = load <8 x i32>, ptr %223, align 4
+  %225 = icmp eq <8 x i32> %224, %189
+  %226 = bitcast <8 x i1> %225 to i8
+  %227 = icmp eq i8 %226, 0
+  br i1 %227, label %232, label %228
+228:
+  %229 = tail call i8 @llvm.cttz.i8(i8 %226, i1 true)
+  %230 = zext nneg i8 %229 to i64
+  %231 = or disjoint i64 %220, %230
+  br label %235
+232:
+  %233 = add nuw nsw i64 %220, 8
+  %234 = icmp samesign ult i64 %233, %187
+  br i1 %234, label %219, label %235
+235:
+  %236 = phi i64 [ %231, %228 ], [ %233, %232 ]
+  %237 = icmp slt i64 %236, %187
+  br i1 %237, label %190, label %475
+238:
+  store i64 0, ptr %10, align 8
+  call fastcc void @rename_object_3(ptr %10, i64 %1, i64 %165, i64 %3)
+  %239 = load i64, ptr %10, align 8
+  br label %240
+240:
+  %241 = phi i64 [ %476, %475 ], [ %239, %238 ], [ %165, %168 ]
+  %242 = trunc i64 %241 to i32
+  %243 = shl i64 %161, 2
+  %244 = add i64 %243, %21
+  %245 = inttoptr i64 %244 to ptr
+  store i32 %242, ptr %245, align 4
+  %246 = icmp eq i64 %385, %31
+  br i1 %246, label %247, label %383
+247:
+  %248 = icmp eq i64 %369, %149
+  br i1 %248, label %249, label %269
+249:
+  %250 = phi i64 [ %267, %266 ], [ 0, %247 ]
+  %251 = shl nsw i64 %250, 2
+  %252 = add nsw i64 %251, %21
+  %253 = add nsw i64 %251, %27
+  %254 = inttoptr i64 %252 to ptr
+  %255 = load <8 x i32>, ptr %254, align 4
+  %256 = inttoptr i64 %253 to ptr
+  %257 = load <8 x i32>, ptr %256, align 4
+  %258 = icmp ne <8 x i32> %255, %257
+  %259 = bitcast <8 x i1> %258 to i8
+  %260 = icmp eq i8 %259, 0
+  br i1 %260, label %266, label %261
+261:
+  %262 = tail call i8 @llvm.cttz.i8(i8 %259, i1 true)
+  %263 = zext nneg i8 %262 to i64
+  %264 = or disjoint i64 %250, %263
+  %265 = icmp samesign ult i64 %264, %31
+  br i1 %265, label %269, label %274
+266:
+  %267 = add nuw nsw i64 %250, 8
+  %268 = icmp samesign ult i64 %267, %31
+  br i1 %268, label %249, label %274
+269:
+  %270 = load i64, ptr %13, align 8
+  %271 = icmp eq i64 %270, 0
+  br i1 %271, label %272, label %274
+272:
+  store i64 0, ptr %11, align 8
+  call fastcc void @intern_6(ptr %11, i64 %1, i64 %21, i64 %369)
+  %273 = load i64, ptr %11, align 8
+  br label %274
+274:
+  %275 = phi i64 [ %2, %135 ], [ %144, %143 ], [ %273, %272 ], [ %2, %269 ], [ %2, %261 ], [ %2, %140 ], [ %2, %266 ]
+  store i64 %21, ptr %20, align 8
+  %276 = load i64, ptr %13, align 8
+  %277 = icmp eq i64 %276, 0
+  br i1 %277, label %478, label %16
+278:
+  %279 = phi i64 [ %21, %36 ], [ %120, %115 ]
+  %280 = phi i64 [ 0, %36 ], [ %281, %115 ]
+  %281 = add nuw nsw i64 %280, 1
+  %282 = shl i64 %280, 2
+  %283 = add i64 %282, %27
+  %284 = inttoptr i64 %283 to ptr
+  %285 = load i32, ptr %284, align 4
+  %286 = zext i32 %285 to i64
+  %287 = and i64 %286, 3
+  %288 = icmp eq i64 %287, 0
+  br i1 %288, label %71, label %42
+289:
+  %290 = phi i64 [ %92, %89 ], [ %286, %109 ], [ %70, %64 ]
+  %291 = icmp eq i64 %290, 0
+  br i1 %291, label %112, label %115
+292:
+  %293 = and i32 %148, 1
+  %294 = icmp ne i32 %293, 0
+  %295 = and i64 %149, 254
+  %296 = icmp samesign ult i64 %295, 6
+  %297 = select i1 %294, i1 true, i1 %296
+  br i1 %297, label %368, label %298
+298:
+  %299 = shl nuw nsw i64 %3, 1
+  %300 = add nsw i64 %24, %299
+  %301 = add i64 %300, 4
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load i32, ptr %302, align 4
+  %304 = zext i32 %303 to i64
+  %305 = shl nuw nsw i64 %304, 1
+  %306 = add nsw i64 %305, %24
+  %307 = add nsw i64 %306, 8
+  %308 = inttoptr i64 %306 to ptr
+  %309 = load i32, ptr %308, align 4
+  %310 = lshr i32 %309, 1
+  %311 = zext nneg i32 %310 to i64
+  %312 = insertelement <8 x i32> poison, i32 %148, i64 0
+  %313 = shufflevector <8 x i32> %312, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %346
+314:
+  %315 = add nsw i64 %300, 8
+  %316 = shl i64 %363, 2
+  %317 = add i64 %315, %316
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i32, ptr %318, align 4
+  %320 = zext i32 %319 to i64
+  br label %365
+321:
+  %322 = xor i64 %149, -7046029254386353131
+  %323 = xor i64 %3, -2960836687051489901
+  %324 = zext i64 %322 to i128
+  %325 = zext i64 %323 to i128
+  %326 = mul nuw i128 %324, %325
+  %327 = lshr i128 %326, 64
+  %328 = xor i128 %327, %326
+  %329 = trunc i128 %328 to i64
+  %330 = add i64 %24, 464
+  %331 = inttoptr i64 %330 to ptr
+  %332 = load i64, ptr %331, align 8
+  %333 = add nsw i64 %1, 36418048
+  %334 = add nsw i64 %332, -16
+  %335 = and i64 %334, %329
+  %336 = add nsw i64 %333, %335
+  %337 = inttoptr i64 %336 to ptr
+  %338 = load i64, ptr %337, align 8
+  %339 = shl nuw i64 %3, 32
+  %340 = or disjoint i64 %339, %149
+  %341 = icmp eq i64 %338, %340
+  br i1 %341, label %342, label %152
+342:
+  %343 = add i64 %336, 8
+  %344 = inttoptr i64 %343 to ptr
+  %345 = load i64, ptr %344, align 8
+  br label %365
+346:
+  %347 = phi i64 [ 0, %298 ], [ %360, %359 ]
+  %348 = shl nsw i64 %347, 2
+  %349 = add nsw i64 %307, %348
+  %350 = inttoptr i64 %349 to ptr
+  %351 = load <8 x i32>, ptr %350, align 4
+  %352 = icmp eq <8 x i32> %351, %313
+  %353 = bitcast <8 x i1> %352 to i8
+  %354 = icmp eq i8 %353, 0
+  br i1 %354, label %359, label %355
+355:
+  %356 = tail call i8 @llvm.cttz.i8(i8 %353, i1 true)
+  %357 = zext nneg i8 %356 to i64
+  %358 = or disjoint i64 %347, %357
+  br label %362
+359:
+  %360 = add nuw nsw i64 %347, 8
+  %361 = icmp samesign ult i64 %360, %311
+  br i1 %361, label %346, label %362
+362:
+  %363 = phi i64 [ %358, %355 ], [ %360, %359 ]
+  %364 = icmp slt i64 %363, %311
+  br i1 %364, label %314, label %365
+365:
+  %366 = phi i64 [ %345, %342 ], [ %149, %362 ], [ %320, %314 ]
+  %367 = icmp eq i64 %366, 0
+  br i1 %367, label %152, label %368
+368:
+  %369 = phi i64 [ %366, %365 ], [ %153, %152 ], [ %149, %292 ]
+  %370 = shl nuw nsw i64 %31, 2
+  %371 = add nsw i64 %370, %21
+  store i64 %371, ptr %20, align 8
+  %372 = icmp eq i32 %30, 0
+  br i1 %372, label %247, label %373
+373:
+  %374 = shl nuw nsw i64 %149, 1
+  %375 = add nuw nsw i64 %374, 8
+  %376 = shl nuw nsw i64 %3, 1
+  %377 = xor i64 %3, -2960836687051489901
+  %378 = zext i64 %377 to i128
+  %379 = add nsw i64 %1, 36418048
+  %380 = shl nuw i64 %3, 32
+  %381 = shl nsw i64 %369, 1
+  %382 = add i64 %381, 8
+  br label %383
+383:
+  %384 = phi i64 [ 0, %373 ], [ %385, %240 ]
+  %385 = add nuw nsw i64 %384, 1
+  %386 = load i64, ptr %23, align 8
+  %387 = shl i64 %384, 2
+  %388 = add nuw nsw i64 %387, %375
+  %389 = add i64 %388, %386
+  %390 = inttoptr i64 %389 to ptr
+  %391 = load i32, ptr %390, align 4
+  %392 = zext i32 %391 to i64
+  %393 = and i64 %392, 3
+  %394 = icmp eq i64 %393, 0
+  br i1 %394, label %423, label %395
+395:
+  %396 = and i32 %391, 1
+  %397 = icmp ne i32 %396, 0
+  %398 = and i64 %392, 254
+  %399 = icmp samesign ult i64 %398, 6
+  %400 = select i1 %397, i1 true, i1 %399
+  br i1 %400, label %466, label %401
+401:
+  %402 = add nsw i64 %386, %376
+  %403 = add i64 %402, 4
+  %404 = inttoptr i64 %403 to ptr
+  %405 = load i32, ptr %404, align 4
+  %406 = zext i32 %405 to i64
+  %407 = shl nuw nsw i64 %406, 1
+  %408 = add nsw i64 %407, %386
+  %409 = add nsw i64 %408, 8
+  %410 = inttoptr i64 %408 to ptr
+  %411 = load i32, ptr %410, align 4
+  %412 = lshr i32 %411, 1
+  %413 = zext nneg i32 %412 to i64
+  %414 = insertelement <8 x i32> poison, i32 %391, i64 0
+  %415 = shufflevector <8 x i32> %414, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %444
+416:
+  %417 = add nsw i64 %402, 8
+  %418 = shl i64 %461, 2
+  %419 = add i64 %417, %418
+  %420 = inttoptr i64 %419 to ptr
+  %421 = load i32, ptr %420, align 4
+  %422 = zext i32 %421 to i64
+  br label %463
+423:
+  %424 = xor i64 %392, -7046029254386353131
+  %425 = zext i64 %424 to i128
+  %426 = mul nuw i128 %425, %378
+  %427 = lshr i128 %426, 64
+  %428 = xor i128 %427, %426
+  %429 = trunc i128 %428 to i64
+  %430 = add i64 %386, 464
+  %431 = inttoptr i64 %430 to ptr
+  %432 = load i64, ptr %431, align 8
+  %433 = add nsw i64 %432, -16
+  %434 = and i64 %433, %429
+  %435 = add nsw i64 %379, %434
+  %436 = inttoptr i64 %435 to ptr
+  %437 = load i64, ptr %436, align 8
+  %438 = or disjoint i64 %380, %392
+  %439 = icmp eq i64 %437, %438
+  br i1 %439, label %440, label %154
+440:
+  %441 = add i64 %435, 8
+  %442 = inttoptr i64 %441 to ptr
+  %443 = load i64, ptr %442, align 8
+  br label %463
+444:
+  %445 = phi i64 [ 0, %401 ], [ %458, %457 ]
+  %446 = shl nsw i64 %445, 2
+  %447 = add nsw i64 %409, %446
+  %448 = inttoptr i64 %447 to ptr
+  %449 = load <8 x i32>, ptr %448, align 4
+  %450 = icmp eq <8 x i32> %449, %415
+  %451 = bitcast <8 x i1> %450 to i8
+  %452 = icmp eq i8 %451, 0
+  br i1 %452, label %457, label %453
+453:
+  %454 = tail call i8 @llvm.cttz.i8(i8 %451, i1 true)
+  %455 = zext nneg i8 %454 to i64
+  %456 = or disjoint i64 %445, %455
+  br label %460
+457:
+  %458 = add nuw nsw i64 %445, 8
+  %459 = icmp samesign ult i64 %458, %413
+  br i1 %459, label %444, label %460
+460:
+  %461 = phi i64 [ %456, %453 ], [ %458, %457 ]
+  %462 = icmp slt i64 %461, %413
+  br i1 %462, label %416, label %463
+463:
+  %464 = phi i64 [ %443, %440 ], [ %392, %460 ], [ %422, %416 ]
+  %465 = icmp eq i64 %464, 0
+  br i1 %465, label %154, label %466
+466:
+  %467 = phi i64 [ %386, %463 ], [ %156, %154 ], [ %386, %395 ]
+  %468 = phi i64 [ %464, %463 ], [ %155, %154 ], [ %392, %395 ]
+  %469 = add i64 %382, %387
+  %470 = add i64 %469, %467
+  %471 = inttoptr i64 %470 to ptr
+  %472 = load i32, ptr %471, align 4
+  %473 = zext i32 %472 to i64
+  %474 = icmp eq i64 %468, %473
+  br i1 %474, label %160, label %157
+475:
+  %476 = phi i64 [ %218, %215 ], [ %165, %235 ], [ %196, %190 ]
+  %477 = icmp eq i64 %476, 0
+  br i1 %477, label %238, label %240
+478:
+  %479 = add nsw i64 %1, 36418048
+  %480 = load i64, ptr %23, align 8
+  %481 = add i64 %480, 464
+  %482 = inttoptr i64 %481 to ptr
+  %483 = load i64, ptr %482, align 8
+  %484 = add nsw i64 %483, -16
+  %485 = xor i64 %2, -7046029254386353131
+  %486 = zext i64 %485 to i128
+  %487 = xor i64 %3, -2960836687051489901
+  %488 = zext i64 %487 to i128
+  %489 = mul nuw i128 %488, %486
+  %490 = lshr i128 %489, 64
+  %491 = xor i128 %490, %489
+  %492 = trunc i128 %491 to i64
+  %493 = and i64 %484, %492
+  %494 = add nsw i64 %479, %493
+  %495 = shl nuw i64 %3, 32
+  %496 = or i64 %495, %2
+  %497 = inttoptr i64 %494 to ptr
+  store i64 %496, ptr %497, align 8
+  %498 = add i64 %494, 8
+  %499 = inttoptr i64 %498 to ptr
+  store i64 %275, ptr %499, align 8
+  br label %16
+}
+define internal fastcc void @intern_set_4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = alloca i64, align 8
+  %9 = alloca i64, align 8
+  %10 = add i64 %1, 48
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = sub nsw i64 %12, %2
+  %14 = ashr i64 %13, 2
+  %15 = add i64 %1, 40
+  %16 = inttoptr i64 %15 to ptr
+  %17 = load i64, ptr %16, align 8
+  %18 = icmp sgt i64 %14, 128
+  br i1 %18, label %19, label %40
+19:
+  %20 = add i64 %2, -4
+  br label %21
+21:
+  %22 = phi i64 [ 1, %19 ], [ %35, %34 ]
+  %23 = shl i64 %22, 2
+  %24 = add i64 %20, %23
+  %25 = inttoptr i64 %24 to ptr
+  %26 = load i32, ptr %25, align 4
+  %27 = zext i32 %26 to i64
+  %28 = add i64 %23, %2
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i32, ptr %29, align 4
+  %31 = zext i32 %30 to i64
+  store i64 0, ptr %7, align 8
+  call fastcc void @compare_8(ptr %7, i64 %1, i64 %27, i64 %31)
+  %32 = load i64, ptr %7, align 8
+  %33 = icmp slt i64 %32, 1
+  br i1 %33, label %34, label %38
+34:
+  %35 = add nuw nsw i64 %22, 1
+  %36 = icmp eq i64 %35, %14
+  br i1 %36, label %37, label %21
+37:
+  br label %231
+38:
+  %39 = icmp eq i64 %22, %14
+  br i1 %39, label %231, label %40
+40:
+  %41 = icmp sgt i64 %14, 0
+  br i1 %41, label %43, label %42
+42:
+  store i64 %17, ptr %16, align 8
+  br label %261
+43:
+  %44 = add nsw i64 %1, 35652096
+  br label %121
+45:
+  %46 = phi i64 [ %47, %94 ], [ %122, %121 ]
+  %47 = add nsw i64 %46, -1
+  %48 = shl i64 %47, 2
+  %49 = add i64 %48, %2
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i32, ptr %50, align 4
+  %52 = zext i32 %51 to i64
+  %53 = or i64 %52, %128
+  %54 = and i64 %53, 3
+  %55 = icmp eq i64 %54, 0
+  br i1 %55, label %59, label %56
+56:
+  store i64 0, ptr %8, align 8
+  call fastcc void @compare_8(ptr %8, i64 %1, i64 %128, i64 %52)
+  %57 = load i64, ptr %8, align 8
+  %58 = icmp sgt i64 %57, -1
+  br i1 %58, label %100, label %94
+59:
+  %60 = shl nuw i64 %52, 32
+  %61 = or disjoint i64 %60, %128
+  %62 = xor i64 %61, -7046029254386353131
+  %63 = zext i64 %62 to i128
+  %64 = mul nuw i128 %63, 15485907386658061761
+  %65 = lshr i128 %64, 64
+  %66 = xor i128 %65, %64
+  %67 = trunc i128 %66 to i64
+  %68 = and i64 %67, 262128
+  %69 = add nsw i64 %68, %44
+  %70 = add i64 %69, 8
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i64, ptr %71, align 8
+  %73 = inttoptr i64 %69 to ptr
+  %74 = load i64, ptr %73, align 8
+  %75 = and i64 %72, 4294967295
+  %76 = icmp ne i64 %74, %61
+  %77 = icmp ne i64 %75, 82
+  %78 = or i1 %76, %77
+  %79 = lshr i64 %72, 32
+  %80 = icmp eq i64 %79, 0
+  %81 = or i1 %80, %78
+  br i1 %81, label %82, label %91
+82:
+  store i64 0, ptr %9, align 8
+  call fastcc void @compare_8(ptr %9, i64 %1, i64 %128, i64 %52)
+  %83 = load i64, ptr %9, align 8
+  %84 = icmp slt i64 %83, 0
+  %85 = select i1 %84, i64 258, i64 2
+  %86 = load i64, ptr %16, align 8
+  %87 = icmp eq i64 %86, 0
+  br i1 %87, label %88, label %91
+88:
+  store i64 %61, ptr %73, align 8
+  %89 = shl nuw nsw i64 %85, 32
+  %90 = or disjoint i64 %89, 82
+  store i64 %90, ptr %71, align 8
+  br label %91
+91:
+  %92 = phi i64 [ %79, %59 ], [ %85, %88 ], [ %85, %82 ]
+  %93 = icmp eq i64 %92, 258
+  br i1 %93, label %94, label %100
+94:
+  %95 = load i32, ptr %50, align 4
+  %96 = shl i64 %46, 2
+  %97 = add i64 %96, %2
+  %98 = inttoptr i64 %97 to ptr
+  store i32 %95, ptr %98, align 4
+  %99 = icmp sgt i64 %47, %130
+  br i1 %99, label %45, label %100
+100:
+  %101 = phi i64 [ %47, %94 ], [ %46, %91 ], [ %46, %56 ]
+  %102 = shl i64 %101, 2
+  %103 = add i64 %102, %2
+  %104 = inttoptr i64 %103 to ptr
+  br label %105
+105:
+  %106 = phi ptr [ %104, %100 ], [ %126, %121 ]
+  store i32 %127, ptr %106, align 4
+  %107 = icmp eq i64 %123, %14
+  br i1 %107, label %132, label %121
+108:
+  %109 = icmp slt i64 %114, %14
+  br i1 %109, label %110, label %231
+110:
+  %111 = phi i64 [ %136, %134 ], [ %112, %108 ]
+  %112 = phi i64 [ %2, %134 ], [ %111, %108 ]
+  %113 = phi i64 [ 12, %134 ], [ %114, %108 ]
+  %114 = shl nsw i64 %113, 1
+  %115 = srem i64 %14, %114
+  %116 = icmp ne i64 %115, 0
+  %117 = sdiv i64 %14, %114
+  %118 = zext i1 %116 to i64
+  %119 = add nsw i64 %117, %118
+  %120 = icmp sgt i64 %119, 0
+  br i1 %120, label %137, label %108
+121:
+  %122 = phi i64 [ 0, %43 ], [ %123, %105 ]
+  %123 = add nuw nsw i64 %122, 1
+  %124 = shl i64 %122, 2
+  %125 = add i64 %124, %2
+  %126 = inttoptr i64 %125 to ptr
+  %127 = load i32, ptr %126, align 4
+  %128 = zext i32 %127 to i64
+  %129 = urem i64 %122, 12
+  %130 = sub nuw nsw i64 %122, %129
+  %131 = icmp eq i64 %129, 0
+  br i1 %131, label %105, label %45
+132:
+  %133 = icmp sgt i64 %14, 12
+  br i1 %133, label %134, label %231
+134:
+  %135 = and i64 %13, -4
+  %136 = add nsw i64 %135, %2
+  br label %110
+137:
+  %138 = phi i64 [ %140, %229 ], [ %119, %110 ]
+  %139 = phi i64 [ %141, %229 ], [ 0, %110 ]
+  %140 = add nsw i64 %138, -1
+  %141 = add i64 %139, %114
+  %142 = add nsw i64 %139, %113
+  %143 = tail call i64 @llvm.smin.i64(i64 %14, i64 %142)
+  %144 = shl nsw i64 %143, 2
+  %145 = add nsw i64 %144, %112
+  %146 = tail call i64 @llvm.smin.i64(i64 %14, i64 %141)
+  %147 = shl nsw i64 %146, 2
+  %148 = add nsw i64 %147, %112
+  %149 = shl nsw i64 %139, 2
+  %150 = icmp slt i64 %149, %144
+  %151 = icmp slt i64 %144, %147
+  %152 = select i1 %150, i1 true, i1 %151
+  br i1 %152, label %153, label %229
+153:
+  %154 = add nsw i64 %149, %112
+  %155 = add nsw i64 %149, %111
+  br label %156
+156:
+  %157 = phi i1 [ %150, %153 ], [ %226, %222 ]
+  %158 = phi i64 [ %155, %153 ], [ %225, %222 ]
+  %159 = phi i64 [ %145, %153 ], [ %223, %222 ]
+  %160 = phi i64 [ %154, %153 ], [ %224, %222 ]
+  %161 = icmp eq i64 %159, %148
+  br i1 %161, label %162, label %164
+162:
+  %163 = inttoptr i64 %160 to ptr
+  br label %213
+164:
+  %165 = inttoptr i64 %159 to ptr
+  br i1 %157, label %166, label %218
+166:
+  %167 = load i32, ptr %165, align 4
+  %168 = zext i32 %167 to i64
+  %169 = inttoptr i64 %160 to ptr
+  %170 = load i32, ptr %169, align 4
+  %171 = zext i32 %170 to i64
+  %172 = or i64 %171, %168
+  %173 = and i64 %172, 3
+  %174 = icmp eq i64 %173, 0
+  br i1 %174, label %178, label %175
+175:
+  store i64 0, ptr %5, align 8
+  call fastcc void @compare_8(ptr %5, i64 %1, i64 %168, i64 %171)
+  %176 = load i64, ptr %5, align 8
+  %177 = icmp sgt i64 %176, -1
+  br i1 %177, label %213, label %218
+178:
+  %179 = shl nuw i64 %171, 32
+  %180 = or disjoint i64 %179, %168
+  %181 = xor i64 %180, -7046029254386353131
+  %182 = zext i64 %181 to i128
+  %183 = mul nuw i128 %182, 15485907386658061761
+  %184 = lshr i128 %183, 64
+  %185 = xor i128 %184, %183
+  %186 = trunc i128 %185 to i64
+  %187 = and i64 %186, 262128
+  %188 = add nsw i64 %187, %44
+  %189 = add i64 %188, 8
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = inttoptr i64 %188 to ptr
+  %193 = load i64, ptr %192, align 8
+  %194 = and i64 %191, 4294967295
+  %195 = icmp ne i64 %193, %180
+  %196 = icmp ne i64 %194, 82
+  %197 = or i1 %195, %196
+  %198 = lshr i64 %191, 32
+  %199 = icmp eq i64 %198, 0
+  %200 = or i1 %199, %197
+  br i1 %200, label %201, label %210
+201:
+  store i64 0, ptr %6, align 8
+  call fastcc void @compare_8(ptr %6, i64 %1, i64 %168, i64 %171)
+  %202 = load i64, ptr %6, align 8
+  %203 = icmp slt i64 %202, 0
+  %204 = select i1 %203, i64 258, i64 2
+  %205 = load i64, ptr %16, align 8
+  %206 = icmp eq i64 %205, 0
+  br i1 %206, label %207, label %210
+207:
+  store i64 %180, ptr %192, align 8
+  %208 = shl nuw nsw i64 %204, 32
+  %209 = or disjoint i64 %208, 82
+  store i64 %209, ptr %190, align 8
+  br label %210
+210:
+  %211 = phi i64 [ %198, %178 ], [ %204, %207 ], [ %204, %201 ]
+  %212 = icmp eq i64 %211, 258
+  br i1 %212, label %218, label %213
+213:
+  %214 = phi ptr [ %163, %162 ], [ %169, %175 ], [ %169, %210 ]
+  %215 = load i32, ptr %214, align 4
+  %216 = inttoptr i64 %158 to ptr
+  store i32 %215, ptr %216, align 4
+  %217 = add nsw i64 %160, 4
+  br label %222
+218:
+  %219 = load i32, ptr %165, align 4
+  %220 = inttoptr i64 %158 to ptr
+  store i32 %219, ptr %220, align 4
+  %221 = add nsw i64 %159, 4
+  br label %222
+222:
+  %223 = phi i64 [ %159, %213 ], [ %221, %218 ]
+  %224 = phi i64 [ %217, %213 ], [ %160, %218 ]
+  %225 = add nsw i64 %158, 4
+  %226 = icmp slt i64 %224, %145
+  %227 = icmp slt i64 %223, %148
+  %228 = select i1 %226, i1 true, i1 %227
+  br i1 %228, label %156, label %229
+229:
+  %230 = icmp sgt i64 %138, 1
+  br i1 %230, label %137, label %108
+231:
+  %232 = phi i64 [ %2, %38 ], [ %2, %37 ], [ %2, %132 ], [ %111, %108 ]
+  store i64 %17, ptr %16, align 8
+  %233 = icmp slt i64 %14, 1
+  br i1 %233, label %261, label %234
+234:
+  %235 = add i64 %2, -4
+  br label %250
+236:
+  %237 = shl i64 %251, 2
+  %238 = add i64 %235, %237
+  %239 = inttoptr i64 %238 to ptr
+  %240 = load i32, ptr %239, align 4
+  %241 = icmp eq i32 %240, %257
+  br i1 %241, label %247, label %242
+242:
+  %243 = phi i64 [ %237, %236 ], [ 0, %250 ]
+  %244 = add i64 %243, %2
+  %245 = inttoptr i64 %244 to ptr
+  store i32 %257, ptr %245, align 4
+  %246 = add nsw i64 %251, 1
+  br label %247
+247:
+  %248 = phi i64 [ %246, %242 ], [ %251, %236 ]
+  %249 = icmp eq i64 %253, %14
+  br i1 %249, label %259, label %250
+250:
+  %251 = phi i64 [ 0, %234 ], [ %248, %247 ]
+  %252 = phi i64 [ 0, %234 ], [ %253, %247 ]
+  %253 = add nuw nsw i64 %252, 1
+  %254 = shl i64 %252, 2
+  %255 = add i64 %254, %232
+  %256 = inttoptr i64 %255 to ptr
+  %257 = load i32, ptr %256, align 4
+  %258 = icmp eq i64 %251, 0
+  br i1 %258, label %242, label %236
+259:
+  %260 = shl nsw i64 %248, 2
+  br label %261
+261:
+  %262 = phi i64 [ 0, %231 ], [ %260, %259 ], [ 0, %42 ]
+  %263 = add nsw i64 %262, %2
+  store i64 %263, ptr %11, align 8
+  store i64 0, ptr %4, align 8
+  call fastcc void @intern_6(ptr %4, i64 %1, i64 %2, i64 0)
+  %264 = load i64, ptr %4, align 8
+  store i64 %264, ptr %0, align 8
+  ret void
+}
+define internal fastcc void @find_position_5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = add i64 %1, 32
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = shl nsw i64 %2, 1
+  %11 = add nsw i64 %9, %10
+  %12 = add nsw i64 %11, 8
+  %13 = inttoptr i64 %11 to ptr
+  %14 = load i32, ptr %13, align 4
+  %15 = lshr i32 %14, 1
+  %16 = zext nneg i32 %15 to i64
+  %17 = icmp ult i32 %14, 258
+  br i1 %17, label %18, label %40
+18:
+  %19 = trunc i64 %3 to i32
+  %20 = insertelement <8 x i32> poison, i32 %19, i64 0
+  %21 = shufflevector <8 x i32> %20, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %22
+22:
+  %23 = phi i64 [ %36, %35 ], [ 0, %18 ]
+  %24 = shl nsw i64 %23, 2
+  %25 = add nsw i64 %24, %12
+  %26 = inttoptr i64 %25 to ptr
+  %27 = load <8 x i32>, ptr %26, align 4
+  %28 = icmp eq <8 x i32> %27, %21
+  %29 = bitcast <8 x i1> %28 to i8
+  %30 = icmp eq i8 %29, 0
+  br i1 %30, label %35, label %31
+31:
+  %32 = tail call i8 @llvm.cttz.i8(i8 %29, i1 true)
+  %33 = zext nneg i8 %32 to i64
+  %34 = or disjoint i64 %23, %33
+  br label %112
+35:
+  %36 = add nuw nsw i64 %23, 8
+  %37 = icmp samesign ult i64 %36, %16
+  br i1 %37, label %22, label %112
+38:
+  %39 = phi i64 [ -1, %111 ], [ %115, %112 ], [ %100, %104 ]
+  store i64 %39, ptr %0, align 8
+  ret void
+40:
+  %41 = add i64 %1, 40
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i64, ptr %42, align 8
+  %44 = shl i64 %3, 32
+  %45 = add nsw i64 %1, 35652096
+  br label %46
+46:
+  %47 = phi i64 [ %16, %40 ], [ %99, %96 ]
+  %48 = phi i64 [ 0, %40 ], [ %100, %96 ]
+  %49 = add nsw i64 %48, %47
+  %50 = ashr i64 %49, 1
+  %51 = shl i64 %50, 2
+  %52 = add i64 %51, %12
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i32, ptr %53, align 4
+  %55 = zext i32 %54 to i64
+  %56 = or i64 %3, %55
+  %57 = and i64 %56, 3
+  %58 = icmp eq i64 %57, 0
+  br i1 %58, label %62, label %59
+59:
+  store i64 0, ptr %5, align 8
+  call fastcc void @compare_8(ptr %5, i64 %1, i64 %55, i64 %3)
+  %60 = load i64, ptr %5, align 8
+  %61 = icmp sgt i64 %60, -1
+  br label %96
+62:
+  %63 = or disjoint i64 %44, %55
+  %64 = xor i64 %63, -7046029254386353131
+  %65 = zext i64 %64 to i128
+  %66 = mul nuw i128 %65, 15485907386658061761
+  %67 = lshr i128 %66, 64
+  %68 = xor i128 %67, %66
+  %69 = trunc i128 %68 to i64
+  %70 = and i64 %69, 262128
+  %71 = add nsw i64 %45, %70
+  %72 = add i64 %71, 8
+  %73 = inttoptr i64 %72 to ptr
+  %74 = load i64, ptr %73, align 8
+  %75 = inttoptr i64 %71 to ptr
+  %76 = load i64, ptr %75, align 8
+  %77 = and i64 %74, 4294967295
+  %78 = icmp ne i64 %76, %63
+  %79 = icmp ne i64 %77, 82
+  %80 = or i1 %78, %79
+  %81 = lshr i64 %74, 32
+  %82 = icmp eq i64 %81, 0
+  %83 = or i1 %82, %80
+  br i1 %83, label %84, label %93
+84:
+  store i64 0, ptr %6, align 8
+  call fastcc void @compare_8(ptr %6, i64 %1, i64 %55, i64 %3)
+  %85 = load i64, ptr %6, align 8
+  %86 = icmp slt i64 %85, 0
+  %87 = select i1 %86, i64 258, i64 2
+  %88 = load i64, ptr %42, align 8
+  %89 = icmp eq i64 %88, 0
+  br i1 %89, label %90, label %93
+90:
+  store i64 %63, ptr %75, align 8
+  %91 = shl nuw nsw i64 %87, 32
+  %92 = or disjoint i64 %91, 82
+  store i64 %92, ptr %73, align 8
+  br label %93
+93:
+  %94 = phi i64 [ %81, %62 ], [ %87, %90 ], [ %87, %84 ]
+  %95 = icmp ne i64 %94, 258
+  br label %96
+96:
+  %97 = phi i1 [ %61, %59 ], [ %95, %93 ]
+  %98 = add nsw i64 %50, 1
+  %99 = select i1 %97, i64 %50, i64 %47
+  %100 = select i1 %97, i64 %48, i64 %98
+  %101 = icmp slt i64 %100, %99
+  br i1 %101, label %46, label %102
+102:
+  store i64 %43, ptr %42, align 8
+  %103 = icmp slt i64 %100, %16
+  br i1 %103, label %104, label %111
+104:
+  %105 = shl i64 %100, 2
+  %106 = add i64 %105, %12
+  %107 = inttoptr i64 %106 to ptr
+  %108 = load i32, ptr %107, align 4
+  %109 = zext i32 %108 to i64
+  %110 = icmp eq i64 %3, %109
+  br i1 %110, label %38, label %111
+111:
+  br label %38
+112:
+  %113 = phi i64 [ %34, %31 ], [ %36, %35 ]
+  %114 = icmp slt i64 %113, %16
+  %115 = select i1 %114, i64 %113, i64 -1
+  br label %38
+}
+define internal fastcc void @intern_6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = add i64 %1, 32
@@ -4102,7 +2899,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %184, label %187, label %185
 185:
   store i64 0, ptr %5, align 8
-  call fastcc void @7(ptr %5, i64 %27, i64 %183, i64 %2, i64 %14, i64 %3, i64 %336)
+  call fastcc void @write_object_7(ptr %5, i64 %27, i64 %183, i64 %2, i64 %14, i64 %3, i64 %336)
   %186 = load i64, ptr %5, align 8
   br label %187
 187:
@@ -4135,7 +2932,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %212, label %218, label %213
 213:
   store i64 0, ptr %6, align 8
-  call fastcc void @7(ptr %6, i64 %27, i64 %202, i64 %2, i64 %14, i64 %3, i64 %336)
+  call fastcc void @write_object_7(ptr %6, i64 %27, i64 %202, i64 %2, i64 %14, i64 %3, i64 %336)
   %214 = load i64, ptr %6, align 8
   store atomic i64 %203, ptr %196 release, align 8
   br label %215
@@ -4377,7 +3174,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %416 = icmp eq i64 %366, 0
   br i1 %416, label %21, label %286
 }
-define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @write_object_7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
   %9 = icmp eq i64 %5, 0
   br i1 %9, label %10, label %108
@@ -4671,4175 +3468,2341 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %252, label %244, label %106
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
-define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
-  %4 = alloca i64, align 8
-  %5 = add i64 %1, 48
-  %6 = inttoptr i64 %5 to ptr
-  %7 = load i64, ptr %6, align 8
-  %8 = sub nsw i64 %7, %2
-  %9 = ashr i64 %8, 2
-  %10 = add i64 %1, 40
-  %11 = inttoptr i64 %10 to ptr
-  %12 = load i64, ptr %11, align 8
-  %13 = icmp sgt i64 %9, 0
-  br i1 %13, label %15, label %14
-14:
-  br label %1385
-15:
-  %16 = add i64 %1, 32
-  %17 = inttoptr i64 %16 to ptr
-  %18 = add nsw i64 %1, 35652096
-  br label %19
-19:
-  %20 = phi i64 [ 0, %15 ], [ %21, %662 ]
-  %21 = add nuw nsw i64 %20, 1
-  %22 = shl i64 %20, 2
-  %23 = add i64 %22, %2
-  %24 = inttoptr i64 %23 to ptr
-  %25 = load i32, ptr %24, align 4
-  %26 = zext i32 %25 to i64
-  %27 = urem i64 %20, 12
-  %28 = sub nuw nsw i64 %20, %27
-  %29 = icmp eq i64 %27, 0
-  br i1 %29, label %662, label %30
-30:
-  %31 = phi i64 [ %32, %656 ], [ %20, %19 ]
-  %32 = add nsw i64 %31, -1
-  %33 = shl i64 %32, 2
-  %34 = add i64 %33, %2
-  %35 = inttoptr i64 %34 to ptr
-  %36 = load i32, ptr %35, align 4
-  %37 = zext i32 %36 to i64
-  %38 = or i64 %37, %26
-  %39 = and i64 %38, 3
-  %40 = icmp eq i64 %39, 0
-  br i1 %40, label %328, label %41
-41:
-  %42 = icmp eq i32 %25, %36
-  br i1 %42, label %662, label %43
-43:
-  %44 = phi i64 [ %264, %259 ], [ %37, %41 ]
-  %45 = phi i64 [ %267, %259 ], [ %26, %41 ]
-  %46 = and i64 %45, 1
-  %47 = and i64 %46, %44
-  %48 = icmp eq i64 %47, 0
-  br i1 %48, label %55, label %49
-49:
-  %50 = shl nuw i64 %45, 32
-  %51 = ashr i64 %50, 33
-  %52 = shl nuw i64 %44, 32
-  %53 = ashr i64 %52, 33
-  %54 = sub nsw i64 %51, %53
-  br label %653
-55:
-  %56 = icmp ne i64 %46, 0
-  %57 = and i64 %45, 255
-  %58 = icmp eq i64 %57, 10
-  %59 = or i1 %56, %58
-  %60 = and i64 %45, 2
-  %61 = icmp eq i64 %60, 0
-  %62 = and i64 %45, 4
-  %63 = select i1 %61, i64 %62, i64 %57
-  %64 = select i1 %59, i64 1, i64 %63
-  %65 = and i64 %44, 1
-  %66 = icmp ne i64 %65, 0
-  %67 = and i64 %44, 255
-  %68 = icmp eq i64 %67, 10
-  %69 = or i1 %66, %68
-  %70 = and i64 %44, 2
-  %71 = icmp eq i64 %70, 0
-  %72 = and i64 %44, 4
-  %73 = select i1 %71, i64 %72, i64 %67
-  %74 = select i1 %69, i64 1, i64 %73
-  %75 = icmp ne i64 %64, %74
-  %76 = icmp eq i64 %64, 1
-  %77 = or i1 %76, %75
-  br i1 %77, label %78, label %126
-78:
-  %79 = icmp eq i64 %64, %74
-  %80 = icmp eq i64 %64, 14
-  %81 = or i1 %80, %79
-  %82 = icmp eq i64 %74, 14
-  %83 = or i1 %82, %81
-  br i1 %83, label %87, label %84
-84:
-  %85 = load i64, ptr %11, align 8
-  %86 = or i64 %85, 1
-  store i64 %86, ptr %11, align 8
-  br label %87
-87:
-  br i1 %76, label %93, label %88
-88:
-  %89 = icmp samesign ult i64 %64, 7
-  br i1 %89, label %90, label %93
-90:
-  %91 = getelementptr inbounds nuw i64, ptr @0, i64 %64
-  %92 = load i64, ptr %91, align 8
-  br label %93
-93:
-  %94 = phi i64 [ %92, %90 ], [ 2, %87 ], [ 0, %88 ]
-  %95 = icmp eq i64 %74, 1
-  br i1 %95, label %274, label %269
-96:
-  br i1 %76, label %102, label %97
-97:
-  %98 = icmp samesign ult i64 %64, 7
-  br i1 %98, label %99, label %102
-99:
-  %100 = getelementptr inbounds nuw i64, ptr @0, i64 %64
-  %101 = load i64, ptr %100, align 8
-  br label %102
-102:
-  %103 = phi i64 [ %101, %99 ], [ 2, %96 ], [ 0, %97 ]
-  br i1 %95, label %282, label %277
-104:
-  br i1 %76, label %123, label %126
-105:
-  %106 = shl nuw i64 %45, 32
-  %107 = ashr i64 %106, 33
-  br label %124
-108:
-  %109 = load i64, ptr %17, align 8
-  %110 = add i64 %109, 200
-  %111 = inttoptr i64 %110 to ptr
-  %112 = load i64, ptr %111, align 8
-  %113 = lshr i64 %45, 8
-  %114 = xor i64 %113, -1
-  %115 = shl nsw i64 %114, 3
-  %116 = add i64 %112, %115
-  %117 = inttoptr i64 %116 to ptr
-  %118 = load i64, ptr %117, align 8
-  %119 = add nsw i64 %118, 40
-  %120 = inttoptr i64 %119 to ptr
-  %121 = load i32, ptr %120, align 4
-  %122 = sext i32 %121 to i64
-  br label %124
-123:
-  br i1 %56, label %105, label %108
-124:
-  %125 = phi i64 [ %107, %105 ], [ %122, %108 ]
-  br i1 %66, label %285, label %288
-126:
-  br i1 %61, label %129, label %127
-127:
-  %128 = sub nsw i64 %45, %44
-  br label %653
-129:
-  %130 = icmp eq i64 %64, 4
-  %131 = load i64, ptr %17, align 8
-  %132 = shl nuw nsw i64 %45, 1
-  br i1 %130, label %135, label %133
-133:
-  %134 = shl nuw nsw i64 %44, 1
-  br label %229
-135:
-  %136 = add i64 %131, 4
-  %137 = add i64 %136, %132
-  %138 = inttoptr i64 %137 to ptr
-  %139 = load i32, ptr %138, align 4
-  %140 = shl nuw nsw i64 %44, 1
-  %141 = add i64 %136, %140
-  %142 = inttoptr i64 %141 to ptr
-  %143 = load i32, ptr %142, align 4
-  %144 = icmp eq i32 %139, %143
-  br i1 %144, label %229, label %145
-145:
-  %146 = add nsw i64 %131, %132
-  %147 = add i64 %146, 4
-  %148 = inttoptr i64 %147 to ptr
-  %149 = load i32, ptr %148, align 4
-  %150 = zext i32 %149 to i64
-  %151 = shl nuw nsw i64 %150, 1
-  %152 = add nsw i64 %151, %131
-  %153 = add i64 %152, 4
-  %154 = inttoptr i64 %153 to ptr
-  %155 = load i32, ptr %154, align 4
-  %156 = add nsw i64 %131, %140
-  %157 = add i64 %156, 4
-  %158 = inttoptr i64 %157 to ptr
-  %159 = load i32, ptr %158, align 4
-  %160 = zext i32 %159 to i64
-  %161 = shl nuw nsw i64 %160, 1
-  %162 = add nsw i64 %161, %131
-  %163 = add i64 %162, 4
-  %164 = inttoptr i64 %163 to ptr
-  %165 = load i32, ptr %164, align 4
-  %166 = icmp eq i32 %165, 6
-  %167 = icmp eq i32 %155, 6
-  %168 = and i1 %167, %166
-  br i1 %168, label %229, label %169
-169:
-  %170 = inttoptr i64 %162 to ptr
-  %171 = load i32, ptr %170, align 4
-  %172 = icmp ult i32 %171, 2
-  br i1 %172, label %197, label %173
-173:
-  %174 = and i64 %45, 5
-  %175 = icmp eq i64 %174, 4
-  br i1 %175, label %176, label %190
-176:
-  %177 = inttoptr i64 %146 to ptr
-  %178 = load i32, ptr %177, align 4
-  %179 = and i32 %178, 1
-  %180 = icmp eq i32 %179, 0
-  br i1 %180, label %190, label %181
-181:
-  %182 = xor i32 %178, %171
-  %183 = icmp ult i32 %182, 2
-  br i1 %183, label %184, label %197
-184:
-  %185 = add nsw i64 %162, 8
-  %186 = inttoptr i64 %185 to ptr
-  %187 = load i32, ptr %186, align 4
-  %188 = and i32 %187, 1
-  %189 = icmp eq i32 %188, 0
-  br i1 %189, label %225, label %197
-190:
-  %191 = add nsw i64 %152, 8
-  %192 = inttoptr i64 %191 to ptr
-  %193 = load i32, ptr %192, align 4
-  %194 = and i32 %193, 255
-  %195 = icmp ne i32 %194, 6
-  %196 = or i1 %166, %195
-  br i1 %196, label %197, label %225
-197:
-  %198 = inttoptr i64 %152 to ptr
-  %199 = load i32, ptr %198, align 4
-  %200 = icmp ult i32 %199, 2
-  br i1 %200, label %229, label %201
-201:
-  %202 = and i64 %44, 7
-  %203 = icmp eq i64 %202, 4
-  br i1 %203, label %204, label %218
-204:
-  %205 = inttoptr i64 %156 to ptr
-  %206 = load i32, ptr %205, align 4
-  %207 = and i32 %206, 1
-  %208 = icmp eq i32 %207, 0
-  br i1 %208, label %218, label %209
-209:
-  %210 = xor i32 %206, %199
-  %211 = icmp ult i32 %210, 2
-  br i1 %211, label %212, label %229
-212:
-  %213 = add nsw i64 %152, 8
-  %214 = inttoptr i64 %213 to ptr
-  %215 = load i32, ptr %214, align 4
-  %216 = and i32 %215, 1
-  %217 = icmp eq i32 %216, 0
-  br i1 %217, label %225, label %229
-218:
-  %219 = add nsw i64 %162, 8
-  %220 = inttoptr i64 %219 to ptr
-  %221 = load i32, ptr %220, align 4
-  %222 = and i32 %221, 255
-  %223 = icmp ne i32 %222, 6
-  %224 = or i1 %167, %223
-  br i1 %224, label %229, label %225
-225:
-  %226 = load i64, ptr %11, align 8
-  %227 = or i64 %226, 1
-  store i64 %227, ptr %11, align 8
-  %228 = load i64, ptr %17, align 8
-  br label %229
-229:
-  %230 = phi i64 [ %134, %133 ], [ %140, %218 ], [ %140, %197 ], [ %140, %209 ], [ %140, %145 ], [ %140, %212 ], [ %140, %225 ], [ %140, %135 ]
-  %231 = phi i64 [ %131, %133 ], [ %131, %218 ], [ %131, %197 ], [ %131, %209 ], [ %131, %145 ], [ %131, %212 ], [ %228, %225 ], [ %131, %135 ]
-  %232 = phi i1 [ false, %133 ], [ true, %218 ], [ true, %197 ], [ true, %209 ], [ true, %145 ], [ true, %212 ], [ true, %225 ], [ false, %135 ]
-  %233 = add nsw i64 %231, %132
-  %234 = inttoptr i64 %233 to ptr
-  %235 = load i32, ptr %234, align 4
-  %236 = lshr i32 %235, 1
-  %237 = zext nneg i32 %236 to i64
-  %238 = add nsw i64 %231, %230
-  %239 = inttoptr i64 %238 to ptr
-  %240 = load i32, ptr %239, align 4
-  %241 = lshr i32 %240, 1
-  %242 = icmp eq i32 %236, %241
-  br i1 %242, label %246, label %243
-243:
-  %244 = zext nneg i32 %241 to i64
-  %245 = sub nsw i64 %237, %244
-  br label %653
-246:
-  br i1 %232, label %247, label %250
-247:
-  %248 = add i64 %233, 4
-  %249 = add i64 %238, 4
-  br label %259
-250:
-  %251 = add nsw i64 %233, 8
-  %252 = add nsw i64 %238, 8
-  br label %306
-253:
-  %254 = sub nsw i64 %45, %44
-  br label %653
-255:
-  %256 = shl i64 %326, 2
-  %257 = add i64 %256, %251
-  %258 = add i64 %256, %252
-  br label %259
-259:
-  %260 = phi i64 [ %248, %247 ], [ %257, %255 ]
-  %261 = phi i64 [ %249, %247 ], [ %258, %255 ]
-  %262 = inttoptr i64 %261 to ptr
-  %263 = load i32, ptr %262, align 4
-  %264 = zext i32 %263 to i64
-  %265 = inttoptr i64 %260 to ptr
-  %266 = load i32, ptr %265, align 4
-  %267 = zext i32 %266 to i64
-  %268 = icmp eq i32 %266, %263
-  br i1 %268, label %662, label %43
-269:
-  %270 = icmp samesign ult i64 %74, 7
-  br i1 %270, label %271, label %274
-271:
-  %272 = getelementptr inbounds nuw i64, ptr @0, i64 %74
-  %273 = load i64, ptr %272, align 8
-  br label %274
-274:
-  %275 = phi i64 [ %273, %271 ], [ 2, %93 ], [ 0, %269 ]
-  %276 = icmp eq i64 %94, %275
-  br i1 %276, label %104, label %96
-277:
-  %278 = icmp samesign ult i64 %74, 7
-  br i1 %278, label %279, label %282
-279:
-  %280 = getelementptr inbounds nuw i64, ptr @1, i64 %74
-  %281 = load i64, ptr %280, align 8
-  br label %282
-282:
-  %283 = phi i64 [ %281, %279 ], [ -2, %102 ], [ 0, %277 ]
-  %284 = add nsw i64 %283, %103
-  br label %653
-285:
-  %286 = shl nuw i64 %44, 32
-  %287 = ashr i64 %286, 33
-  br label %303
-288:
-  %289 = load i64, ptr %17, align 8
-  %290 = add i64 %289, 200
-  %291 = inttoptr i64 %290 to ptr
-  %292 = load i64, ptr %291, align 8
-  %293 = lshr i64 %44, 8
-  %294 = xor i64 %293, -1
-  %295 = shl nsw i64 %294, 3
-  %296 = add i64 %292, %295
-  %297 = inttoptr i64 %296 to ptr
-  %298 = load i64, ptr %297, align 8
-  %299 = add nsw i64 %298, 40
-  %300 = inttoptr i64 %299 to ptr
-  %301 = load i32, ptr %300, align 4
-  %302 = sext i32 %301 to i64
-  br label %303
-303:
-  %304 = phi i64 [ %287, %285 ], [ %302, %288 ]
-  %305 = sub nsw i64 %125, %304
-  br label %653
-306:
-  %307 = phi i64 [ 0, %250 ], [ %323, %322 ]
-  %308 = shl nsw i64 %307, 2
-  %309 = add nsw i64 %308, %251
-  %310 = add nsw i64 %308, %252
-  %311 = inttoptr i64 %309 to ptr
-  %312 = load <8 x i32>, ptr %311, align 4
-  %313 = inttoptr i64 %310 to ptr
-  %314 = load <8 x i32>, ptr %313, align 4
-  %315 = icmp ne <8 x i32> %312, %314
-  %316 = bitcast <8 x i1> %315 to i8
-  %317 = icmp eq i8 %316, 0
-  br i1 %317, label %322, label %318
-318:
-  %319 = tail call i8 @llvm.cttz.i8(i8 %316, i1 true)
-  %320 = zext nneg i8 %319 to i64
-  %321 = or disjoint i64 %307, %320
-  br label %325
-322:
-  %323 = add nuw nsw i64 %307, 8
-  %324 = icmp samesign ult i64 %323, %237
-  br i1 %324, label %306, label %325
-325:
-  %326 = phi i64 [ %321, %318 ], [ %323, %322 ]
-  %327 = icmp slt i64 %326, %237
-  br i1 %327, label %255, label %253
-328:
-  %329 = shl nuw i64 %37, 32
-  %330 = or disjoint i64 %329, %26
-  %331 = xor i64 %330, -7046029254386353131
-  %332 = zext i64 %331 to i128
-  %333 = mul nuw i128 %332, 15485907386658061761
-  %334 = lshr i128 %333, 64
-  %335 = xor i128 %334, %333
-  %336 = trunc i128 %335 to i64
-  %337 = and i64 %336, 262128
-  %338 = add nsw i64 %337, %18
-  %339 = add i64 %338, 8
-  %340 = inttoptr i64 %339 to ptr
-  %341 = load i64, ptr %340, align 8
-  %342 = inttoptr i64 %338 to ptr
-  %343 = load i64, ptr %342, align 8
-  %344 = and i64 %341, 4294967295
-  %345 = icmp ne i64 %343, %330
-  %346 = icmp ne i64 %344, 82
-  %347 = or i1 %345, %346
-  %348 = lshr i64 %341, 32
-  %349 = icmp eq i64 %348, 0
-  %350 = or i1 %349, %347
-  br i1 %350, label %351, label %650
-351:
-  %352 = icmp eq i32 %25, %36
-  br i1 %352, label %643, label %353
-353:
-  %354 = phi i64 [ %574, %569 ], [ %26, %351 ]
-  %355 = phi i64 [ %577, %569 ], [ %37, %351 ]
-  %356 = and i64 %355, 1
-  %357 = and i64 %356, %354
-  %358 = icmp eq i64 %357, 0
-  br i1 %358, label %365, label %359
-359:
-  %360 = shl nuw i64 %354, 32
-  %361 = ashr i64 %360, 33
-  %362 = shl nuw i64 %355, 32
-  %363 = ashr i64 %362, 33
-  %364 = sub nsw i64 %361, %363
-  br label %638
-365:
-  %366 = and i64 %354, 1
-  %367 = icmp ne i64 %366, 0
-  %368 = and i64 %354, 255
-  %369 = icmp eq i64 %368, 10
-  %370 = or i1 %367, %369
-  %371 = and i64 %354, 2
-  %372 = icmp eq i64 %371, 0
-  %373 = and i64 %354, 4
-  %374 = select i1 %372, i64 %373, i64 %368
-  %375 = select i1 %370, i64 1, i64 %374
-  %376 = icmp ne i64 %356, 0
-  %377 = and i64 %355, 255
-  %378 = icmp eq i64 %377, 10
-  %379 = or i1 %376, %378
-  %380 = and i64 %355, 2
-  %381 = icmp eq i64 %380, 0
-  %382 = and i64 %355, 4
-  %383 = select i1 %381, i64 %382, i64 %377
-  %384 = select i1 %379, i64 1, i64 %383
-  %385 = icmp ne i64 %375, %384
-  %386 = icmp eq i64 %375, 1
-  %387 = or i1 %386, %385
-  br i1 %387, label %388, label %436
-388:
-  %389 = icmp eq i64 %375, %384
-  %390 = icmp eq i64 %375, 14
-  %391 = or i1 %390, %389
-  %392 = icmp eq i64 %384, 14
-  %393 = or i1 %392, %391
-  br i1 %393, label %397, label %394
-394:
-  %395 = load i64, ptr %11, align 8
-  %396 = or i64 %395, 1
-  store i64 %396, ptr %11, align 8
-  br label %397
-397:
-  br i1 %386, label %403, label %398
-398:
-  %399 = icmp samesign ult i64 %375, 7
-  br i1 %399, label %400, label %403
-400:
-  %401 = getelementptr inbounds nuw i64, ptr @0, i64 %375
-  %402 = load i64, ptr %401, align 8
-  br label %403
-403:
-  %404 = phi i64 [ %402, %400 ], [ 2, %397 ], [ 0, %398 ]
-  %405 = icmp eq i64 %384, 1
-  br i1 %405, label %584, label %579
-406:
-  br i1 %386, label %412, label %407
-407:
-  %408 = icmp samesign ult i64 %375, 7
-  br i1 %408, label %409, label %412
-409:
-  %410 = getelementptr inbounds nuw i64, ptr @0, i64 %375
-  %411 = load i64, ptr %410, align 8
-  br label %412
-412:
-  %413 = phi i64 [ %411, %409 ], [ 2, %406 ], [ 0, %407 ]
-  br i1 %405, label %592, label %587
-414:
-  br i1 %386, label %433, label %436
-415:
-  %416 = shl nuw i64 %354, 32
-  %417 = ashr i64 %416, 33
-  br label %434
-418:
-  %419 = load i64, ptr %17, align 8
-  %420 = add i64 %419, 200
-  %421 = inttoptr i64 %420 to ptr
-  %422 = load i64, ptr %421, align 8
-  %423 = lshr i64 %354, 8
-  %424 = xor i64 %423, -1
-  %425 = shl nsw i64 %424, 3
-  %426 = add i64 %422, %425
-  %427 = inttoptr i64 %426 to ptr
-  %428 = load i64, ptr %427, align 8
-  %429 = add nsw i64 %428, 40
-  %430 = inttoptr i64 %429 to ptr
-  %431 = load i32, ptr %430, align 4
-  %432 = sext i32 %431 to i64
-  br label %434
-433:
-  br i1 %367, label %415, label %418
-434:
-  %435 = phi i64 [ %417, %415 ], [ %432, %418 ]
-  br i1 %376, label %595, label %598
-436:
-  br i1 %372, label %439, label %437
-437:
-  %438 = sub nsw i64 %354, %355
-  br label %638
-439:
-  %440 = icmp eq i64 %375, 4
-  %441 = load i64, ptr %17, align 8
-  %442 = shl nuw nsw i64 %354, 1
-  br i1 %440, label %445, label %443
-443:
-  %444 = shl nuw nsw i64 %355, 1
-  br label %539
-445:
-  %446 = add i64 %441, 4
-  %447 = add i64 %446, %442
-  %448 = inttoptr i64 %447 to ptr
-  %449 = load i32, ptr %448, align 4
-  %450 = shl nuw nsw i64 %355, 1
-  %451 = add i64 %446, %450
-  %452 = inttoptr i64 %451 to ptr
-  %453 = load i32, ptr %452, align 4
-  %454 = icmp eq i32 %449, %453
-  br i1 %454, label %539, label %455
-455:
-  %456 = add nsw i64 %441, %442
-  %457 = add i64 %456, 4
-  %458 = inttoptr i64 %457 to ptr
-  %459 = load i32, ptr %458, align 4
-  %460 = zext i32 %459 to i64
-  %461 = shl nuw nsw i64 %460, 1
-  %462 = add nsw i64 %461, %441
-  %463 = add i64 %462, 4
-  %464 = inttoptr i64 %463 to ptr
-  %465 = load i32, ptr %464, align 4
-  %466 = add nsw i64 %441, %450
-  %467 = add i64 %466, 4
-  %468 = inttoptr i64 %467 to ptr
-  %469 = load i32, ptr %468, align 4
-  %470 = zext i32 %469 to i64
-  %471 = shl nuw nsw i64 %470, 1
-  %472 = add nsw i64 %471, %441
-  %473 = add i64 %472, 4
-  %474 = inttoptr i64 %473 to ptr
-  %475 = load i32, ptr %474, align 4
-  %476 = icmp eq i32 %475, 6
-  %477 = icmp eq i32 %465, 6
-  %478 = and i1 %477, %476
-  br i1 %478, label %539, label %479
-479:
-  %480 = inttoptr i64 %472 to ptr
-  %481 = load i32, ptr %480, align 4
-  %482 = icmp ult i32 %481, 2
-  br i1 %482, label %507, label %483
-483:
-  %484 = and i64 %354, 5
-  %485 = icmp eq i64 %484, 4
-  br i1 %485, label %486, label %500
-486:
-  %487 = inttoptr i64 %456 to ptr
-  %488 = load i32, ptr %487, align 4
-  %489 = and i32 %488, 1
-  %490 = icmp eq i32 %489, 0
-  br i1 %490, label %500, label %491
-491:
-  %492 = xor i32 %488, %481
-  %493 = icmp ult i32 %492, 2
-  br i1 %493, label %494, label %507
-494:
-  %495 = add nsw i64 %472, 8
-  %496 = inttoptr i64 %495 to ptr
-  %497 = load i32, ptr %496, align 4
-  %498 = and i32 %497, 1
-  %499 = icmp eq i32 %498, 0
-  br i1 %499, label %535, label %507
-500:
-  %501 = add nsw i64 %462, 8
-  %502 = inttoptr i64 %501 to ptr
-  %503 = load i32, ptr %502, align 4
-  %504 = and i32 %503, 255
-  %505 = icmp ne i32 %504, 6
-  %506 = or i1 %476, %505
-  br i1 %506, label %507, label %535
-507:
-  %508 = inttoptr i64 %462 to ptr
-  %509 = load i32, ptr %508, align 4
-  %510 = icmp ult i32 %509, 2
-  br i1 %510, label %539, label %511
-511:
-  %512 = and i64 %355, 7
-  %513 = icmp eq i64 %512, 4
-  br i1 %513, label %514, label %528
-514:
-  %515 = inttoptr i64 %466 to ptr
-  %516 = load i32, ptr %515, align 4
-  %517 = and i32 %516, 1
-  %518 = icmp eq i32 %517, 0
-  br i1 %518, label %528, label %519
-519:
-  %520 = xor i32 %516, %509
-  %521 = icmp ult i32 %520, 2
-  br i1 %521, label %522, label %539
-522:
-  %523 = add nsw i64 %462, 8
-  %524 = inttoptr i64 %523 to ptr
-  %525 = load i32, ptr %524, align 4
-  %526 = and i32 %525, 1
-  %527 = icmp eq i32 %526, 0
-  br i1 %527, label %535, label %539
-528:
-  %529 = add nsw i64 %472, 8
-  %530 = inttoptr i64 %529 to ptr
-  %531 = load i32, ptr %530, align 4
-  %532 = and i32 %531, 255
-  %533 = icmp ne i32 %532, 6
-  %534 = or i1 %477, %533
-  br i1 %534, label %539, label %535
-535:
-  %536 = load i64, ptr %11, align 8
-  %537 = or i64 %536, 1
-  store i64 %537, ptr %11, align 8
-  %538 = load i64, ptr %17, align 8
-  br label %539
-539:
-  %540 = phi i64 [ %444, %443 ], [ %450, %528 ], [ %450, %507 ], [ %450, %519 ], [ %450, %455 ], [ %450, %522 ], [ %450, %535 ], [ %450, %445 ]
-  %541 = phi i64 [ %441, %443 ], [ %441, %528 ], [ %441, %507 ], [ %441, %519 ], [ %441, %455 ], [ %441, %522 ], [ %538, %535 ], [ %441, %445 ]
-  %542 = phi i1 [ false, %443 ], [ true, %528 ], [ true, %507 ], [ true, %519 ], [ true, %455 ], [ true, %522 ], [ true, %535 ], [ false, %445 ]
-  %543 = add nsw i64 %541, %442
-  %544 = inttoptr i64 %543 to ptr
-  %545 = load i32, ptr %544, align 4
-  %546 = lshr i32 %545, 1
-  %547 = zext nneg i32 %546 to i64
-  %548 = add nsw i64 %541, %540
-  %549 = inttoptr i64 %548 to ptr
-  %550 = load i32, ptr %549, align 4
-  %551 = lshr i32 %550, 1
-  %552 = icmp eq i32 %546, %551
-  br i1 %552, label %556, label %553
-553:
-  %554 = zext nneg i32 %551 to i64
-  %555 = sub nsw i64 %547, %554
-  br label %638
-556:
-  br i1 %542, label %557, label %560
-557:
-  %558 = add i64 %543, 4
-  %559 = add i64 %548, 4
-  br label %569
-560:
-  %561 = add nsw i64 %543, 8
-  %562 = add nsw i64 %548, 8
-  br label %616
-563:
-  %564 = sub nsw i64 %354, %355
-  br label %638
-565:
-  %566 = shl i64 %636, 2
-  %567 = add i64 %566, %561
-  %568 = add i64 %566, %562
-  br label %569
-569:
-  %570 = phi i64 [ %559, %557 ], [ %568, %565 ]
-  %571 = phi i64 [ %558, %557 ], [ %567, %565 ]
-  %572 = inttoptr i64 %571 to ptr
-  %573 = load i32, ptr %572, align 4
-  %574 = zext i32 %573 to i64
-  %575 = inttoptr i64 %570 to ptr
-  %576 = load i32, ptr %575, align 4
-  %577 = zext i32 %576 to i64
-  %578 = icmp eq i32 %573, %576
-  br i1 %578, label %643, label %353
-579:
-  %580 = icmp samesign ult i64 %384, 7
-  br i1 %580, label %581, label %584
-581:
-  %582 = getelementptr inbounds nuw i64, ptr @0, i64 %384
-  %583 = load i64, ptr %582, align 8
-  br label %584
-584:
-  %585 = phi i64 [ %583, %581 ], [ 2, %403 ], [ 0, %579 ]
-  %586 = icmp eq i64 %404, %585
-  br i1 %586, label %414, label %406
-587:
-  %588 = icmp samesign ult i64 %384, 7
-  br i1 %588, label %589, label %592
-589:
-  %590 = getelementptr inbounds nuw i64, ptr @1, i64 %384
-  %591 = load i64, ptr %590, align 8
-  br label %592
-592:
-  %593 = phi i64 [ %591, %589 ], [ -2, %412 ], [ 0, %587 ]
-  %594 = add nsw i64 %593, %413
-  br label %638
-595:
-  %596 = shl nuw i64 %355, 32
-  %597 = ashr i64 %596, 33
-  br label %613
-598:
-  %599 = load i64, ptr %17, align 8
-  %600 = add i64 %599, 200
-  %601 = inttoptr i64 %600 to ptr
-  %602 = load i64, ptr %601, align 8
-  %603 = lshr i64 %355, 8
-  %604 = xor i64 %603, -1
-  %605 = shl nsw i64 %604, 3
-  %606 = add i64 %602, %605
-  %607 = inttoptr i64 %606 to ptr
-  %608 = load i64, ptr %607, align 8
-  %609 = add nsw i64 %608, 40
-  %610 = inttoptr i64 %609 to ptr
-  %611 = load i32, ptr %610, align 4
-  %612 = sext i32 %611 to i64
-  br label %613
-613:
-  %614 = phi i64 [ %597, %595 ], [ %612, %598 ]
-  %615 = sub nsw i64 %435, %614
-  br label %638
-616:
-  %617 = phi i64 [ 0, %560 ], [ %633, %632 ]
-  %618 = shl nsw i64 %617, 2
-  %619 = add nsw i64 %618, %561
-  %620 = add nsw i64 %618, %562
-  %621 = inttoptr i64 %619 to ptr
-  %622 = load <8 x i32>, ptr %621, align 4
-  %623 = inttoptr i64 %620 to ptr
-  %624 = load <8 x i32>, ptr %623, align 4
-  %625 = icmp ne <8 x i32> %622, %624
-  %626 = bitcast <8 x i1> %625 to i8
-  %627 = icmp eq i8 %626, 0
-  br i1 %627, label %632, label %628
-628:
-  %629 = tail call i8 @llvm.cttz.i8(i8 %626, i1 true)
-  %630 = zext nneg i8 %629 to i64
-  %631 = or disjoint i64 %617, %630
-  br label %635
-632:
-  %633 = add nuw nsw i64 %617, 8
-  %634 = icmp samesign ult i64 %633, %547
-  br i1 %634, label %616, label %635
-635:
-  %636 = phi i64 [ %631, %628 ], [ %633, %632 ]
-  %637 = icmp slt i64 %636, %547
-  br i1 %637, label %565, label %563
-638:
-  %639 = phi i64 [ %364, %359 ], [ %594, %592 ], [ %615, %613 ], [ %438, %437 ], [ %555, %553 ], [ %564, %563 ]
-  %640 = freeze i64 %639
-  %641 = icmp slt i64 %640, 0
-  %642 = select i1 %641, i64 258, i64 2
-  br label %643
-643:
-  %644 = phi i64 [ %642, %638 ], [ 2, %351 ], [ 2, %569 ]
-  %645 = load i64, ptr %11, align 8
-  %646 = icmp eq i64 %645, 0
-  br i1 %646, label %647, label %650
-647:
-  store i64 %330, ptr %342, align 8
-  %648 = shl nuw nsw i64 %644, 32
-  %649 = or disjoint i64 %648, 82
-  store i64 %649, ptr %340, align 8
-  br label %650
-650:
-  %651 = phi i64 [ %348, %328 ], [ %644, %647 ], [ %644, %643 ]
-  %652 = icmp eq i64 %651, 258
-  br i1 %652, label %656, label %662
-653:
-  %654 = phi i64 [ %54, %49 ], [ %284, %282 ], [ %305, %303 ], [ %128, %127 ], [ %245, %243 ], [ %254, %253 ]
-  %655 = icmp sgt i64 %654, -1
-  br i1 %655, label %662, label %656
-656:
-  %657 = load i32, ptr %35, align 4
-  %658 = shl i64 %31, 2
-  %659 = add i64 %658, %2
-  %660 = inttoptr i64 %659 to ptr
-  store i32 %657, ptr %660, align 4
-  %661 = icmp sgt i64 %32, %28
-  br i1 %661, label %30, label %662
-662:
-  %663 = phi i64 [ %20, %19 ], [ %31, %259 ], [ %31, %653 ], [ %32, %656 ], [ %31, %41 ], [ %31, %650 ]
-  %664 = shl i64 %663, 2
-  %665 = add i64 %664, %2
-  %666 = inttoptr i64 %665 to ptr
-  store i32 %25, ptr %666, align 4
-  %667 = icmp eq i64 %21, %9
-  br i1 %667, label %681, label %19
-668:
-  %669 = icmp slt i64 %674, %9
-  br i1 %669, label %670, label %1357
-670:
-  %671 = phi i64 [ %685, %683 ], [ %672, %668 ]
-  %672 = phi i64 [ %2, %683 ], [ %671, %668 ]
-  %673 = phi i64 [ 12, %683 ], [ %674, %668 ]
-  %674 = shl nsw i64 %673, 1
-  %675 = srem i64 %9, %674
-  %676 = icmp ne i64 %675, 0
-  %677 = sdiv i64 %9, %674
-  %678 = zext i1 %676 to i64
-  %679 = add nsw i64 %677, %678
-  %680 = icmp sgt i64 %679, 0
-  br i1 %680, label %686, label %668
-681:
-  %682 = icmp sgt i64 %9, 12
-  br i1 %682, label %683, label %1357
-683:
-  %684 = and i64 %8, -4
-  %685 = add nsw i64 %684, %2
-  br label %670
-686:
-  %687 = phi i64 [ %690, %1355 ], [ 0, %670 ]
-  %688 = phi i64 [ %689, %1355 ], [ %679, %670 ]
-  %689 = add nsw i64 %688, -1
-  %690 = add i64 %687, %674
-  %691 = add nsw i64 %687, %673
-  %692 = tail call i64 @llvm.smin.i64(i64 %9, i64 %691)
-  %693 = shl nsw i64 %692, 2
-  %694 = add nsw i64 %693, %672
-  %695 = tail call i64 @llvm.smin.i64(i64 %9, i64 %690)
-  %696 = shl nsw i64 %695, 2
-  %697 = add nsw i64 %696, %672
-  %698 = shl nsw i64 %687, 2
-  %699 = icmp slt i64 %698, %693
-  %700 = icmp slt i64 %693, %696
-  %701 = select i1 %699, i1 true, i1 %700
-  br i1 %701, label %702, label %1355
-702:
-  %703 = add nsw i64 %698, %672
-  %704 = add nsw i64 %698, %671
-  br label %705
-705:
-  %706 = phi i1 [ %699, %702 ], [ %1352, %1348 ]
-  %707 = phi i64 [ %704, %702 ], [ %1351, %1348 ]
-  %708 = phi i64 [ %694, %702 ], [ %1349, %1348 ]
-  %709 = phi i64 [ %703, %702 ], [ %1350, %1348 ]
-  %710 = icmp eq i64 %708, %697
-  br i1 %710, label %711, label %713
-711:
-  %712 = inttoptr i64 %709 to ptr
-  br label %1339
-713:
-  %714 = inttoptr i64 %708 to ptr
-  br i1 %706, label %715, label %1344
-715:
-  %716 = load i32, ptr %714, align 4
-  %717 = zext i32 %716 to i64
-  %718 = inttoptr i64 %709 to ptr
-  %719 = load i32, ptr %718, align 4
-  %720 = zext i32 %719 to i64
-  %721 = or i64 %720, %717
-  %722 = and i64 %721, 3
-  %723 = icmp eq i64 %722, 0
-  br i1 %723, label %1011, label %724
-724:
-  %725 = icmp eq i32 %716, %719
-  br i1 %725, label %1339, label %726
-726:
-  %727 = phi i64 [ %947, %942 ], [ %720, %724 ]
-  %728 = phi i64 [ %950, %942 ], [ %717, %724 ]
-  %729 = and i64 %728, 1
-  %730 = and i64 %729, %727
-  %731 = icmp eq i64 %730, 0
-  br i1 %731, label %738, label %732
-732:
-  %733 = shl nuw i64 %728, 32
-  %734 = ashr i64 %733, 33
-  %735 = shl nuw i64 %727, 32
-  %736 = ashr i64 %735, 33
-  %737 = sub nsw i64 %734, %736
-  br label %1336
-738:
-  %739 = icmp ne i64 %729, 0
-  %740 = and i64 %728, 255
-  %741 = icmp eq i64 %740, 10
-  %742 = or i1 %739, %741
-  %743 = and i64 %728, 2
-  %744 = icmp eq i64 %743, 0
-  %745 = and i64 %728, 4
-  %746 = select i1 %744, i64 %745, i64 %740
-  %747 = select i1 %742, i64 1, i64 %746
-  %748 = and i64 %727, 1
-  %749 = icmp ne i64 %748, 0
-  %750 = and i64 %727, 255
-  %751 = icmp eq i64 %750, 10
-  %752 = or i1 %749, %751
-  %753 = and i64 %727, 2
-  %754 = icmp eq i64 %753, 0
-  %755 = and i64 %727, 4
-  %756 = select i1 %754, i64 %755, i64 %750
-  %757 = select i1 %752, i64 1, i64 %756
-  %758 = icmp ne i64 %747, %757
-  %759 = icmp eq i64 %747, 1
-  %760 = or i1 %759, %758
-  br i1 %760, label %761, label %809
-761:
-  %762 = icmp eq i64 %747, %757
-  %763 = icmp eq i64 %747, 14
-  %764 = or i1 %763, %762
-  %765 = icmp eq i64 %757, 14
-  %766 = or i1 %765, %764
-  br i1 %766, label %770, label %767
-767:
-  %768 = load i64, ptr %11, align 8
-  %769 = or i64 %768, 1
-  store i64 %769, ptr %11, align 8
-  br label %770
-770:
-  br i1 %759, label %776, label %771
-771:
-  %772 = icmp samesign ult i64 %747, 7
-  br i1 %772, label %773, label %776
-773:
-  %774 = getelementptr inbounds nuw i64, ptr @0, i64 %747
-  %775 = load i64, ptr %774, align 8
-  br label %776
-776:
-  %777 = phi i64 [ %775, %773 ], [ 2, %770 ], [ 0, %771 ]
-  %778 = icmp eq i64 %757, 1
-  br i1 %778, label %957, label %952
-779:
-  br i1 %759, label %785, label %780
-780:
-  %781 = icmp samesign ult i64 %747, 7
-  br i1 %781, label %782, label %785
-782:
-  %783 = getelementptr inbounds nuw i64, ptr @0, i64 %747
-  %784 = load i64, ptr %783, align 8
-  br label %785
-785:
-  %786 = phi i64 [ %784, %782 ], [ 2, %779 ], [ 0, %780 ]
-  br i1 %778, label %965, label %960
-787:
-  br i1 %759, label %806, label %809
-788:
-  %789 = shl nuw i64 %728, 32
-  %790 = ashr i64 %789, 33
-  br label %807
-791:
-  %792 = load i64, ptr %17, align 8
-  %793 = add i64 %792, 200
-  %794 = inttoptr i64 %793 to ptr
-  %795 = load i64, ptr %794, align 8
-  %796 = lshr i64 %728, 8
-  %797 = xor i64 %796, -1
-  %798 = shl nsw i64 %797, 3
-  %799 = add i64 %795, %798
-  %800 = inttoptr i64 %799 to ptr
-  %801 = load i64, ptr %800, align 8
-  %802 = add nsw i64 %801, 40
-  %803 = inttoptr i64 %802 to ptr
-  %804 = load i32, ptr %803, align 4
-  %805 = sext i32 %804 to i64
-  br label %807
-806:
-  br i1 %739, label %788, label %791
-807:
-  %808 = phi i64 [ %790, %788 ], [ %805, %791 ]
-  br i1 %749, label %968, label %971
-809:
-  br i1 %744, label %812, label %810
-810:
-  %811 = sub nsw i64 %728, %727
-  br label %1336
-812:
-  %813 = icmp eq i64 %747, 4
-  %814 = load i64, ptr %17, align 8
-  %815 = shl nuw nsw i64 %728, 1
-  br i1 %813, label %818, label %816
-816:
-  %817 = shl nuw nsw i64 %727, 1
-  br label %912
-818:
-  %819 = add i64 %814, 4
-  %820 = add i64 %819, %815
-  %821 = inttoptr i64 %820 to ptr
-  %822 = load i32, ptr %821, align 4
-  %823 = shl nuw nsw i64 %727, 1
-  %824 = add i64 %819, %823
-  %825 = inttoptr i64 %824 to ptr
-  %826 = load i32, ptr %825, align 4
-  %827 = icmp eq i32 %822, %826
-  br i1 %827, label %912, label %828
-828:
-  %829 = add nsw i64 %814, %815
-  %830 = add i64 %829, 4
-  %831 = inttoptr i64 %830 to ptr
-  %832 = load i32, ptr %831, align 4
-  %833 = zext i32 %832 to i64
-  %834 = shl nuw nsw i64 %833, 1
-  %835 = add nsw i64 %834, %814
-  %836 = add i64 %835, 4
-  %837 = inttoptr i64 %836 to ptr
-  %838 = load i32, ptr %837, align 4
-  %839 = add nsw i64 %814, %823
-  %840 = add i64 %839, 4
-  %841 = inttoptr i64 %840 to ptr
-  %842 = load i32, ptr %841, align 4
-  %843 = zext i32 %842 to i64
-  %844 = shl nuw nsw i64 %843, 1
-  %845 = add nsw i64 %844, %814
-  %846 = add i64 %845, 4
-  %847 = inttoptr i64 %846 to ptr
-  %848 = load i32, ptr %847, align 4
-  %849 = icmp eq i32 %848, 6
-  %850 = icmp eq i32 %838, 6
-  %851 = and i1 %850, %849
-  br i1 %851, label %912, label %852
-852:
-  %853 = inttoptr i64 %845 to ptr
-  %854 = load i32, ptr %853, align 4
-  %855 = icmp ult i32 %854, 2
-  br i1 %855, label %880, label %856
-856:
-  %857 = and i64 %728, 5
-  %858 = icmp eq i64 %857, 4
-  br i1 %858, label %859, label %873
-859:
-  %860 = inttoptr i64 %829 to ptr
-  %861 = load i32, ptr %860, align 4
-  %862 = and i32 %861, 1
-  %863 = icmp eq i32 %862, 0
-  br i1 %863, label %873, label %864
-864:
-  %865 = xor i32 %861, %854
-  %866 = icmp ult i32 %865, 2
-  br i1 %866, label %867, label %880
-867:
-  %868 = add nsw i64 %845, 8
-  %869 = inttoptr i64 %868 to ptr
-  %870 = load i32, ptr %869, align 4
-  %871 = and i32 %870, 1
-  %872 = icmp eq i32 %871, 0
-  br i1 %872, label %908, label %880
-873:
-  %874 = add nsw i64 %835, 8
-  %875 = inttoptr i64 %874 to ptr
-  %876 = load i32, ptr %875, align 4
-  %877 = and i32 %876, 255
-  %878 = icmp ne i32 %877, 6
-  %879 = or i1 %849, %878
-  br i1 %879, label %880, label %908
-880:
-  %881 = inttoptr i64 %835 to ptr
-  %882 = load i32, ptr %881, align 4
-  %883 = icmp ult i32 %882, 2
-  br i1 %883, label %912, label %884
-884:
-  %885 = and i64 %727, 7
-  %886 = icmp eq i64 %885, 4
-  br i1 %886, label %887, label %901
-887:
-  %888 = inttoptr i64 %839 to ptr
-  %889 = load i32, ptr %888, align 4
-  %890 = and i32 %889, 1
-  %891 = icmp eq i32 %890, 0
-  br i1 %891, label %901, label %892
-892:
-  %893 = xor i32 %889, %882
-  %894 = icmp ult i32 %893, 2
-  br i1 %894, label %895, label %912
-895:
-  %896 = add nsw i64 %835, 8
-  %897 = inttoptr i64 %896 to ptr
-  %898 = load i32, ptr %897, align 4
-  %899 = and i32 %898, 1
-  %900 = icmp eq i32 %899, 0
-  br i1 %900, label %908, label %912
-901:
-  %902 = add nsw i64 %845, 8
-  %903 = inttoptr i64 %902 to ptr
-  %904 = load i32, ptr %903, align 4
-  %905 = and i32 %904, 255
-  %906 = icmp ne i32 %905, 6
-  %907 = or i1 %850, %906
-  br i1 %907, label %912, label %908
-908:
-  %909 = load i64, ptr %11, align 8
-  %910 = or i64 %909, 1
-  store i64 %910, ptr %11, align 8
-  %911 = load i64, ptr %17, align 8
-  br label %912
-912:
-  %913 = phi i64 [ %817, %816 ], [ %823, %901 ], [ %823, %880 ], [ %823, %892 ], [ %823, %828 ], [ %823, %895 ], [ %823, %908 ], [ %823, %818 ]
-  %914 = phi i64 [ %814, %816 ], [ %814, %901 ], [ %814, %880 ], [ %814, %892 ], [ %814, %828 ], [ %814, %895 ], [ %911, %908 ], [ %814, %818 ]
-  %915 = phi i1 [ false, %816 ], [ true, %901 ], [ true, %880 ], [ true, %892 ], [ true, %828 ], [ true, %895 ], [ true, %908 ], [ false, %818 ]
-  %916 = add nsw i64 %914, %815
-  %917 = inttoptr i64 %916 to ptr
-  %918 = load i32, ptr %917, align 4
-  %919 = lshr i32 %918, 1
-  %920 = zext nneg i32 %919 to i64
-  %921 = add nsw i64 %914, %913
-  %922 = inttoptr i64 %921 to ptr
-  %923 = load i32, ptr %922, align 4
-  %924 = lshr i32 %923, 1
-  %925 = icmp eq i32 %919, %924
-  br i1 %925, label %929, label %926
-926:
-  %927 = zext nneg i32 %924 to i64
-  %928 = sub nsw i64 %920, %927
-  br label %1336
-929:
-  br i1 %915, label %930, label %933
-930:
-  %931 = add i64 %916, 4
-  %932 = add i64 %921, 4
-  br label %942
-933:
-  %934 = add nsw i64 %916, 8
-  %935 = add nsw i64 %921, 8
-  br label %989
-936:
-  %937 = sub nsw i64 %728, %727
-  br label %1336
-938:
-  %939 = shl i64 %1009, 2
-  %940 = add i64 %939, %934
-  %941 = add i64 %939, %935
-  br label %942
-942:
-  %943 = phi i64 [ %931, %930 ], [ %940, %938 ]
-  %944 = phi i64 [ %932, %930 ], [ %941, %938 ]
-  %945 = inttoptr i64 %944 to ptr
-  %946 = load i32, ptr %945, align 4
-  %947 = zext i32 %946 to i64
-  %948 = inttoptr i64 %943 to ptr
-  %949 = load i32, ptr %948, align 4
-  %950 = zext i32 %949 to i64
-  %951 = icmp eq i32 %949, %946
-  br i1 %951, label %1339, label %726
-952:
-  %953 = icmp samesign ult i64 %757, 7
-  br i1 %953, label %954, label %957
-954:
-  %955 = getelementptr inbounds nuw i64, ptr @0, i64 %757
-  %956 = load i64, ptr %955, align 8
-  br label %957
-957:
-  %958 = phi i64 [ %956, %954 ], [ 2, %776 ], [ 0, %952 ]
-  %959 = icmp eq i64 %777, %958
-  br i1 %959, label %787, label %779
-960:
-  %961 = icmp samesign ult i64 %757, 7
-  br i1 %961, label %962, label %965
-962:
-  %963 = getelementptr inbounds nuw i64, ptr @1, i64 %757
-  %964 = load i64, ptr %963, align 8
-  br label %965
-965:
-  %966 = phi i64 [ %964, %962 ], [ -2, %785 ], [ 0, %960 ]
-  %967 = add nsw i64 %966, %786
-  br label %1336
-968:
-  %969 = shl nuw i64 %727, 32
-  %970 = ashr i64 %969, 33
-  br label %986
-971:
-  %972 = load i64, ptr %17, align 8
-  %973 = add i64 %972, 200
-  %974 = inttoptr i64 %973 to ptr
-  %975 = load i64, ptr %974, align 8
-  %976 = lshr i64 %727, 8
-  %977 = xor i64 %976, -1
-  %978 = shl nsw i64 %977, 3
-  %979 = add i64 %975, %978
-  %980 = inttoptr i64 %979 to ptr
-  %981 = load i64, ptr %980, align 8
-  %982 = add nsw i64 %981, 40
-  %983 = inttoptr i64 %982 to ptr
-  %984 = load i32, ptr %983, align 4
-  %985 = sext i32 %984 to i64
-  br label %986
-986:
-  %987 = phi i64 [ %970, %968 ], [ %985, %971 ]
-  %988 = sub nsw i64 %808, %987
-  br label %1336
-989:
-  %990 = phi i64 [ 0, %933 ], [ %1006, %1005 ]
-  %991 = shl nsw i64 %990, 2
-  %992 = add nsw i64 %991, %934
-  %993 = add nsw i64 %991, %935
-  %994 = inttoptr i64 %992 to ptr
-  %995 = load <8 x i32>, ptr %994, align 4
-  %996 = inttoptr i64 %993 to ptr
-  %997 = load <8 x i32>, ptr %996, align 4
-  %998 = icmp ne <8 x i32> %995, %997
-  %999 = bitcast <8 x i1> %998 to i8
-  %1000 = icmp eq i8 %999, 0
-  br i1 %1000, label %1005, label %1001
-1001:
-  %1002 = tail call i8 @llvm.cttz.i8(i8 %999, i1 true)
-  %1003 = zext nneg i8 %1002 to i64
-  %1004 = or disjoint i64 %990, %1003
-  br label %1008
-1005:
-  %1006 = add nuw nsw i64 %990, 8
-  %1007 = icmp samesign ult i64 %1006, %920
-  br i1 %1007, label %989, label %1008
-1008:
-  %1009 = phi i64 [ %1004, %1001 ], [ %1006, %1005 ]
-  %1010 = icmp slt i64 %1009, %920
-  br i1 %1010, label %938, label %936
-1011:
-  %1012 = shl nuw i64 %720, 32
-  %1013 = or disjoint i64 %1012, %717
-  %1014 = xor i64 %1013, -7046029254386353131
-  %1015 = zext i64 %1014 to i128
-  %1016 = mul nuw i128 %1015, 15485907386658061761
-  %1017 = lshr i128 %1016, 64
-  %1018 = xor i128 %1017, %1016
-  %1019 = trunc i128 %1018 to i64
-  %1020 = and i64 %1019, 262128
-  %1021 = add nsw i64 %1020, %18
-  %1022 = add i64 %1021, 8
-  %1023 = inttoptr i64 %1022 to ptr
-  %1024 = load i64, ptr %1023, align 8
-  %1025 = inttoptr i64 %1021 to ptr
-  %1026 = load i64, ptr %1025, align 8
-  %1027 = and i64 %1024, 4294967295
-  %1028 = icmp ne i64 %1026, %1013
-  %1029 = icmp ne i64 %1027, 82
-  %1030 = or i1 %1028, %1029
-  %1031 = lshr i64 %1024, 32
-  %1032 = icmp eq i64 %1031, 0
-  %1033 = or i1 %1032, %1030
-  br i1 %1033, label %1034, label %1333
-1034:
-  %1035 = icmp eq i32 %716, %719
-  br i1 %1035, label %1326, label %1036
-1036:
-  %1037 = phi i64 [ %1257, %1252 ], [ %717, %1034 ]
-  %1038 = phi i64 [ %1260, %1252 ], [ %720, %1034 ]
-  %1039 = and i64 %1038, 1
-  %1040 = and i64 %1039, %1037
-  %1041 = icmp eq i64 %1040, 0
-  br i1 %1041, label %1048, label %1042
-1042:
-  %1043 = shl nuw i64 %1037, 32
-  %1044 = ashr i64 %1043, 33
-  %1045 = shl nuw i64 %1038, 32
-  %1046 = ashr i64 %1045, 33
-  %1047 = sub nsw i64 %1044, %1046
-  br label %1321
-1048:
-  %1049 = and i64 %1037, 1
-  %1050 = icmp ne i64 %1049, 0
-  %1051 = and i64 %1037, 255
-  %1052 = icmp eq i64 %1051, 10
-  %1053 = or i1 %1050, %1052
-  %1054 = and i64 %1037, 2
-  %1055 = icmp eq i64 %1054, 0
-  %1056 = and i64 %1037, 4
-  %1057 = select i1 %1055, i64 %1056, i64 %1051
-  %1058 = select i1 %1053, i64 1, i64 %1057
-  %1059 = icmp ne i64 %1039, 0
-  %1060 = and i64 %1038, 255
-  %1061 = icmp eq i64 %1060, 10
-  %1062 = or i1 %1059, %1061
-  %1063 = and i64 %1038, 2
-  %1064 = icmp eq i64 %1063, 0
-  %1065 = and i64 %1038, 4
-  %1066 = select i1 %1064, i64 %1065, i64 %1060
-  %1067 = select i1 %1062, i64 1, i64 %1066
-  %1068 = icmp ne i64 %1058, %1067
-  %1069 = icmp eq i64 %1058, 1
-  %1070 = or i1 %1069, %1068
-  br i1 %1070, label %1071, label %1119
-1071:
-  %1072 = icmp eq i64 %1058, %1067
-  %1073 = icmp eq i64 %1058, 14
-  %1074 = or i1 %1073, %1072
-  %1075 = icmp eq i64 %1067, 14
-  %1076 = or i1 %1075, %1074
-  br i1 %1076, label %1080, label %1077
-1077:
-  %1078 = load i64, ptr %11, align 8
-  %1079 = or i64 %1078, 1
-  store i64 %1079, ptr %11, align 8
-  br label %1080
-1080:
-  br i1 %1069, label %1086, label %1081
-1081:
-  %1082 = icmp samesign ult i64 %1058, 7
-  br i1 %1082, label %1083, label %1086
-1083:
-  %1084 = getelementptr inbounds nuw i64, ptr @0, i64 %1058
-  %1085 = load i64, ptr %1084, align 8
-  br label %1086
-1086:
-  %1087 = phi i64 [ %1085, %1083 ], [ 2, %1080 ], [ 0, %1081 ]
-  %1088 = icmp eq i64 %1067, 1
-  br i1 %1088, label %1267, label %1262
-1089:
-  br i1 %1069, label %1095, label %1090
-1090:
-  %1091 = icmp samesign ult i64 %1058, 7
-  br i1 %1091, label %1092, label %1095
-1092:
-  %1093 = getelementptr inbounds nuw i64, ptr @0, i64 %1058
-  %1094 = load i64, ptr %1093, align 8
-  br label %1095
-1095:
-  %1096 = phi i64 [ %1094, %1092 ], [ 2, %1089 ], [ 0, %1090 ]
-  br i1 %1088, label %1275, label %1270
-1097:
-  br i1 %1069, label %1116, label %1119
-1098:
-  %1099 = shl nuw i64 %1037, 32
-  %1100 = ashr i64 %1099, 33
-  br label %1117
-1101:
-  %1102 = load i64, ptr %17, align 8
-  %1103 = add i64 %1102, 200
-  %1104 = inttoptr i64 %1103 to ptr
-  %1105 = load i64, ptr %1104, align 8
-  %1106 = lshr i64 %1037, 8
-  %1107 = xor i64 %1106, -1
-  %1108 = shl nsw i64 %1107, 3
-  %1109 = add i64 %1105, %1108
-  %1110 = inttoptr i64 %1109 to ptr
-  %1111 = load i64, ptr %1110, align 8
-  %1112 = add nsw i64 %1111, 40
-  %1113 = inttoptr i64 %1112 to ptr
-  %1114 = load i32, ptr %1113, align 4
-  %1115 = sext i32 %1114 to i64
-  br label %1117
-1116:
-  br i1 %1050, label %1098, label %1101
-1117:
-  %1118 = phi i64 [ %1100, %1098 ], [ %1115, %1101 ]
-  br i1 %1059, label %1278, label %1281
-1119:
-  br i1 %1055, label %1122, label %1120
-1120:
-  %1121 = sub nsw i64 %1037, %1038
-  br label %1321
-1122:
-  %1123 = icmp eq i64 %1058, 4
-  %1124 = load i64, ptr %17, align 8
-  %1125 = shl nuw nsw i64 %1037, 1
-  br i1 %1123, label %1128, label %1126
-1126:
-  %1127 = shl nuw nsw i64 %1038, 1
-  br label %1222
-1128:
-  %1129 = add i64 %1124, 4
-  %1130 = add i64 %1129, %1125
-  %1131 = inttoptr i64 %1130 to ptr
-  %1132 = load i32, ptr %1131, align 4
-  %1133 = shl nuw nsw i64 %1038, 1
-  %1134 = add i64 %1129, %1133
-  %1135 = inttoptr i64 %1134 to ptr
-  %1136 = load i32, ptr %1135, align 4
-  %1137 = icmp eq i32 %1132, %1136
-  br i1 %1137, label %1222, label %1138
-1138:
-  %1139 = add nsw i64 %1124, %1125
-  %1140 = add i64 %1139, 4
-  %1141 = inttoptr i64 %1140 to ptr
-  %1142 = load i32, ptr %1141, align 4
-  %1143 = zext i32 %1142 to i64
-  %1144 = shl nuw nsw i64 %1143, 1
-  %1145 = add nsw i64 %1144, %1124
-  %1146 = add i64 %1145, 4
-  %1147 = inttoptr i64 %1146 to ptr
-  %1148 = load i32, ptr %1147, align 4
-  %1149 = add nsw i64 %1124, %1133
-  %1150 = add i64 %1149, 4
-  %1151 = inttoptr i64 %1150 to ptr
-  %1152 = load i32, ptr %1151, align 4
-  %1153 = zext i32 %1152 to i64
-  %1154 = shl nuw nsw i64 %1153, 1
-  %1155 = add nsw i64 %1154, %1124
-  %1156 = add i64 %1155, 4
-  %1157 = inttoptr i64 %1156 to ptr
-  %1158 = load i32, ptr %1157, align 4
-  %1159 = icmp eq i32 %1158, 6
-  %1160 = icmp eq i32 %1148, 6
-  %1161 = and i1 %1160, %1159
-  br i1 %1161, label %1222, label %1162
-1162:
-  %1163 = inttoptr i64 %1155 to ptr
-  %1164 = load i32, ptr %1163, align 4
-  %1165 = icmp ult i32 %1164, 2
-  br i1 %1165, label %1190, label %1166
-1166:
-  %1167 = and i64 %1037, 5
-  %1168 = icmp eq i64 %1167, 4
-  br i1 %1168, label %1169, label %1183
-1169:
-  %1170 = inttoptr i64 %1139 to ptr
-  %1171 = load i32, ptr %1170, align 4
-  %1172 = and i32 %1171, 1
-  %1173 = icmp eq i32 %1172, 0
-  br i1 %1173, label %1183, label %1174
-1174:
-  %1175 = xor i32 %1171, %1164
-  %1176 = icmp ult i32 %1175, 2
-  br i1 %1176, label %1177, label %1190
-1177:
-  %1178 = add nsw i64 %1155, 8
-  %1179 = inttoptr i64 %1178 to ptr
-  %1180 = load i32, ptr %1179, align 4
-  %1181 = and i32 %1180, 1
-  %1182 = icmp eq i32 %1181, 0
-  br i1 %1182, label %1218, label %1190
-1183:
-  %1184 = add nsw i64 %1145, 8
-  %1185 = inttoptr i64 %1184 to ptr
-  %1186 = load i32, ptr %1185, align 4
-  %1187 = and i32 %1186, 255
-  %1188 = icmp ne i32 %1187, 6
-  %1189 = or i1 %1159, %1188
-  br i1 %1189, label %1190, label %1218
-1190:
-  %1191 = inttoptr i64 %1145 to ptr
-  %1192 = load i32, ptr %1191, align 4
-  %1193 = icmp ult i32 %1192, 2
-  br i1 %1193, label %1222, label %1194
-1194:
-  %1195 = and i64 %1038, 7
-  %1196 = icmp eq i64 %1195, 4
-  br i1 %1196, label %1197, label %1211
-1197:
-  %1198 = inttoptr i64 %1149 to ptr
-  %1199 = load i32, ptr %1198, align 4
-  %1200 = and i32 %1199, 1
-  %1201 = icmp eq i32 %1200, 0
-  br i1 %1201, label %1211, label %1202
-1202:
-  %1203 = xor i32 %1199, %1192
-  %1204 = icmp ult i32 %1203, 2
-  br i1 %1204, label %1205, label %1222
-1205:
-  %1206 = add nsw i64 %1145, 8
-  %1207 = inttoptr i64 %1206 to ptr
-  %1208 = load i32, ptr %1207, align 4
-  %1209 = and i32 %1208, 1
-  %1210 = icmp eq i32 %1209, 0
-  br i1 %1210, label %1218, label %1222
-1211:
-  %1212 = add nsw i64 %1155, 8
-  %1213 = inttoptr i64 %1212 to ptr
-  %1214 = load i32, ptr %1213, align 4
-  %1215 = and i32 %1214, 255
-  %1216 = icmp ne i32 %1215, 6
-  %1217 = or i1 %1160, %1216
-  br i1 %1217, label %1222, label %1218
-1218:
-  %1219 = load i64, ptr %11, align 8
-  %1220 = or i64 %1219, 1
-  store i64 %1220, ptr %11, align 8
-  %1221 = load i64, ptr %17, align 8
-  br label %1222
-1222:
-  %1223 = phi i64 [ %1127, %1126 ], [ %1133, %1211 ], [ %1133, %1190 ], [ %1133, %1202 ], [ %1133, %1138 ], [ %1133, %1205 ], [ %1133, %1218 ], [ %1133, %1128 ]
-  %1224 = phi i64 [ %1124, %1126 ], [ %1124, %1211 ], [ %1124, %1190 ], [ %1124, %1202 ], [ %1124, %1138 ], [ %1124, %1205 ], [ %1221, %1218 ], [ %1124, %1128 ]
-  %1225 = phi i1 [ false, %1126 ], [ true, %1211 ], [ true, %1190 ], [ true, %1202 ], [ true, %1138 ], [ true, %1205 ], [ true, %1218 ], [ false, %1128 ]
-  %1226 = add nsw i64 %1224, %1125
-  %1227 = inttoptr i64 %1226 to ptr
-  %1228 = load i32, ptr %1227, align 4
-  %1229 = lshr i32 %1228, 1
-  %1230 = zext nneg i32 %1229 to i64
-  %1231 = add nsw i64 %1224, %1223
-  %1232 = inttoptr i64 %1231 to ptr
-  %1233 = load i32, ptr %1232, align 4
-  %1234 = lshr i32 %1233, 1
-  %1235 = icmp eq i32 %1229, %1234
-  br i1 %1235, label %1239, label %1236
-1236:
-  %1237 = zext nneg i32 %1234 to i64
-  %1238 = sub nsw i64 %1230, %1237
-  br label %1321
-1239:
-  br i1 %1225, label %1240, label %1243
-1240:
-  %1241 = add i64 %1226, 4
-  %1242 = add i64 %1231, 4
-  br label %1252
-1243:
-  %1244 = add nsw i64 %1226, 8
-  %1245 = add nsw i64 %1231, 8
-  br label %1299
-1246:
-  %1247 = sub nsw i64 %1037, %1038
-  br label %1321
-1248:
-  %1249 = shl i64 %1319, 2
-  %1250 = add i64 %1249, %1244
-  %1251 = add i64 %1249, %1245
-  br label %1252
-1252:
-  %1253 = phi i64 [ %1242, %1240 ], [ %1251, %1248 ]
-  %1254 = phi i64 [ %1241, %1240 ], [ %1250, %1248 ]
-  %1255 = inttoptr i64 %1254 to ptr
-  %1256 = load i32, ptr %1255, align 4
-  %1257 = zext i32 %1256 to i64
-  %1258 = inttoptr i64 %1253 to ptr
-  %1259 = load i32, ptr %1258, align 4
-  %1260 = zext i32 %1259 to i64
-  %1261 = icmp eq i32 %1256, %1259
-  br i1 %1261, label %1326, label %1036
-1262:
-  %1263 = icmp samesign ult i64 %1067, 7
-  br i1 %1263, label %1264, label %1267
-1264:
-  %1265 = getelementptr inbounds nuw i64, ptr @0, i64 %1067
-  %1266 = load i64, ptr %1265, align 8
-  br label %1267
-1267:
-  %1268 = phi i64 [ %1266, %1264 ], [ 2, %1086 ], [ 0, %1262 ]
-  %1269 = icmp eq i64 %1087, %1268
-  br i1 %1269, label %1097, label %1089
-1270:
-  %1271 = icmp samesign ult i64 %1067, 7
-  br i1 %1271, label %1272, label %1275
-1272:
-  %1273 = getelementptr inbounds nuw i64, ptr @1, i64 %1067
-  %1274 = load i64, ptr %1273, align 8
-  br label %1275
-1275:
-  %1276 = phi i64 [ %1274, %1272 ], [ -2, %1095 ], [ 0, %1270 ]
-  %1277 = add nsw i64 %1276, %1096
-  br label %1321
-1278:
-  %1279 = shl nuw i64 %1038, 32
-  %1280 = ashr i64 %1279, 33
-  br label %1296
-1281:
-  %1282 = load i64, ptr %17, align 8
-  %1283 = add i64 %1282, 200
-  %1284 = inttoptr i64 %1283 to ptr
-  %1285 = load i64, ptr %1284, align 8
-  %1286 = lshr i64 %1038, 8
-  %1287 = xor i64 %1286, -1
-  %1288 = shl nsw i64 %1287, 3
-  %1289 = add i64 %1285, %1288
-  %1290 = inttoptr i64 %1289 to ptr
-  %1291 = load i64, ptr %1290, align 8
-  %1292 = add nsw i64 %1291, 40
-  %1293 = inttoptr i64 %1292 to ptr
-  %1294 = load i32, ptr %1293, align 4
-  %1295 = sext i32 %1294 to i64
-  br label %1296
-1296:
-  %1297 = phi i64 [ %1280, %1278 ], [ %1295, %1281 ]
-  %1298 = sub nsw i64 %1118, %1297
-  br label %1321
-1299:
-  %1300 = phi i64 [ 0, %1243 ], [ %1316, %1315 ]
-  %1301 = shl nsw i64 %1300, 2
-  %1302 = add nsw i64 %1301, %1244
-  %1303 = add nsw i64 %1301, %1245
-  %1304 = inttoptr i64 %1302 to ptr
-  %1305 = load <8 x i32>, ptr %1304, align 4
-  %1306 = inttoptr i64 %1303 to ptr
-  %1307 = load <8 x i32>, ptr %1306, align 4
-  %1308 = icmp ne <8 x i32> %1305, %1307
-  %1309 = bitcast <8 x i1> %1308 to i8
-  %1310 = icmp eq i8 %1309, 0
-  br i1 %1310, label %1315, label %1311
-1311:
-  %1312 = tail call i8 @llvm.cttz.i8(i8 %1309, i1 true)
-  %1313 = zext nneg i8 %1312 to i64
-  %1314 = or disjoint i64 %1300, %1313
-  br label %1318
-1315:
-  %1316 = add nuw nsw i64 %1300, 8
-  %1317 = icmp samesign ult i64 %1316, %1230
-  br i1 %1317, label %1299, label %1318
-1318:
-  %1319 = phi i64 [ %1314, %1311 ], [ %1316, %1315 ]
-  %1320 = icmp slt i64 %1319, %1230
-  br i1 %1320, label %1248, label %1246
-1321:
-  %1322 = phi i64 [ %1047, %1042 ], [ %1277, %1275 ], [ %1298, %1296 ], [ %1121, %1120 ], [ %1238, %1236 ], [ %1247, %1246 ]
-  %1323 = freeze i64 %1322
-  %1324 = icmp slt i64 %1323, 0
-  %1325 = select i1 %1324, i64 258, i64 2
-  br label %1326
-1326:
-  %1327 = phi i64 [ %1325, %1321 ], [ 2, %1034 ], [ 2, %1252 ]
-  %1328 = load i64, ptr %11, align 8
-  %1329 = icmp eq i64 %1328, 0
-  br i1 %1329, label %1330, label %1333
-1330:
-  store i64 %1013, ptr %1025, align 8
-  %1331 = shl nuw nsw i64 %1327, 32
-  %1332 = or disjoint i64 %1331, 82
-  store i64 %1332, ptr %1023, align 8
-  br label %1333
-1333:
-  %1334 = phi i64 [ %1031, %1011 ], [ %1327, %1330 ], [ %1327, %1326 ]
-  %1335 = icmp eq i64 %1334, 258
-  br i1 %1335, label %1344, label %1339
-1336:
-  %1337 = phi i64 [ %737, %732 ], [ %967, %965 ], [ %988, %986 ], [ %811, %810 ], [ %928, %926 ], [ %937, %936 ]
-  %1338 = icmp sgt i64 %1337, -1
-  br i1 %1338, label %1339, label %1344
-1339:
-  %1340 = phi ptr [ %712, %711 ], [ %718, %1336 ], [ %718, %724 ], [ %718, %1333 ], [ %718, %942 ]
-  %1341 = load i32, ptr %1340, align 4
-  %1342 = inttoptr i64 %707 to ptr
-  store i32 %1341, ptr %1342, align 4
-  %1343 = add nsw i64 %709, 4
-  br label %1348
-1344:
-  %1345 = load i32, ptr %714, align 4
-  %1346 = inttoptr i64 %707 to ptr
-  store i32 %1345, ptr %1346, align 4
-  %1347 = add nsw i64 %708, 4
-  br label %1348
-1348:
-  %1349 = phi i64 [ %708, %1339 ], [ %1347, %1344 ]
-  %1350 = phi i64 [ %1343, %1339 ], [ %709, %1344 ]
-  %1351 = add nsw i64 %707, 4
-  %1352 = icmp slt i64 %1350, %694
-  %1353 = icmp slt i64 %1349, %697
-  %1354 = select i1 %1352, i1 true, i1 %1353
-  br i1 %1354, label %705, label %1355
-1355:
-  %1356 = icmp sgt i64 %688, 1
-  br i1 %1356, label %686, label %668
-1357:
-  %1358 = phi i64 [ %2, %681 ], [ %671, %668 ]
-  store i64 %12, ptr %11, align 8
-  %1359 = add i64 %2, -4
-  br label %1374
-1360:
-  %1361 = shl i64 %1375, 2
-  %1362 = add i64 %1359, %1361
-  %1363 = inttoptr i64 %1362 to ptr
-  %1364 = load i32, ptr %1363, align 4
-  %1365 = icmp eq i32 %1364, %1381
-  br i1 %1365, label %1371, label %1366
-1366:
-  %1367 = phi i64 [ %1361, %1360 ], [ 0, %1374 ]
-  %1368 = add i64 %1367, %2
-  %1369 = inttoptr i64 %1368 to ptr
-  store i32 %1381, ptr %1369, align 4
-  %1370 = add nsw i64 %1375, 1
-  br label %1371
-1371:
-  %1372 = phi i64 [ %1370, %1366 ], [ %1375, %1360 ]
-  %1373 = icmp eq i64 %1377, %9
-  br i1 %1373, label %1383, label %1374
-1374:
-  %1375 = phi i64 [ 0, %1357 ], [ %1372, %1371 ]
-  %1376 = phi i64 [ 0, %1357 ], [ %1377, %1371 ]
-  %1377 = add nuw nsw i64 %1376, 1
-  %1378 = shl i64 %1376, 2
-  %1379 = add i64 %1378, %1358
-  %1380 = inttoptr i64 %1379 to ptr
-  %1381 = load i32, ptr %1380, align 4
-  %1382 = icmp eq i64 %1375, 0
-  br i1 %1382, label %1366, label %1360
-1383:
-  %1384 = shl nsw i64 %1372, 2
-  br label %1385
-1385:
-  %1386 = phi i64 [ 0, %14 ], [ %1384, %1383 ]
-  %1387 = add nsw i64 %1386, %2
-  store i64 %1387, ptr %6, align 8
-  store i64 0, ptr %4, align 8
-  call fastcc void @6(ptr %4, i64 %1, i64 %2, i64 0)
-  %1388 = load i64, ptr %4, align 8
-  store i64 %1388, ptr %0, align 8
-  ret void
-}
-define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
-  %6 = alloca i64, align 8
-  %7 = alloca i64, align 8
-  %8 = alloca i64, align 8
-  %9 = add i64 %1, 48
+define internal fastcc void @compare_8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = icmp eq i64 %2, %3
+  br i1 %5, label %85, label %6
+6:
+  %7 = add i64 %1, 40
+  %8 = inttoptr i64 %7 to ptr
+  %9 = add i64 %1, 32
   %10 = inttoptr i64 %9 to ptr
-  %11 = load i64, ptr %10, align 8
-  %12 = add i64 %1, 32
-  %13 = inttoptr i64 %12 to ptr
-  %14 = shl nuw nsw i64 %2, 1
-  %15 = load i64, ptr %13, align 8
-  %16 = add nsw i64 %15, %14
-  %17 = inttoptr i64 %16 to ptr
-  %18 = load i32, ptr %17, align 4
-  %19 = lshr i32 %18, 1
-  %20 = icmp eq i32 %19, 0
-  br i1 %20, label %336, label %21
-21:
-  %22 = zext nneg i32 %19 to i64
-  %23 = add nuw nsw i64 %14, 8
-  %24 = xor i64 %3, -2960836687051489901
-  %25 = zext i64 %24 to i128
-  %26 = add nsw i64 %1, 44802560
-  %27 = shl i64 %3, 32
-  %28 = shl nsw i64 %3, 1
-  %29 = add i64 %28, 8
-  %30 = add nsw i64 %1, 36413952
-  %31 = icmp eq i64 %4, 0
-  %32 = add i64 %1, 40
-  %33 = inttoptr i64 %32 to ptr
-  br label %341
-34:
-  br i1 %31, label %329, label %35
-35:
-  %36 = load i64, ptr %33, align 8
-  %37 = icmp eq i64 %827, %342
-  br i1 %37, label %38, label %39
-38:
-  store i64 %36, ptr %33, align 8
-  br label %332
-39:
-  %40 = phi i64 [ %229, %257 ], [ %36, %35 ]
-  %41 = phi i64 [ %262, %257 ], [ %827, %35 ]
-  %42 = phi i64 [ %265, %257 ], [ %342, %35 ]
-  %43 = and i64 %42, 1
-  %44 = and i64 %43, %41
-  %45 = icmp eq i64 %44, 0
-  br i1 %45, label %52, label %46
+  br label %11
+11:
+  %12 = phi i64 [ %3, %6 ], [ %219, %212 ]
+  %13 = phi i64 [ %2, %6 ], [ %220, %212 ]
+  %14 = and i64 %13, 1
+  %15 = and i64 %14, %12
+  %16 = icmp eq i64 %15, 0
+  br i1 %16, label %23, label %17
+17:
+  %18 = shl i64 %13, 32
+  %19 = ashr i64 %18, 33
+  %20 = shl i64 %12, 32
+  %21 = ashr i64 %20, 33
+  %22 = sub nsw i64 %19, %21
+  br label %85
+23:
+  %24 = icmp ne i64 %14, 0
+  %25 = and i64 %13, 255
+  %26 = icmp eq i64 %25, 10
+  %27 = or i1 %24, %26
+  %28 = and i64 %13, 2
+  %29 = icmp eq i64 %28, 0
+  %30 = and i64 %13, 4
+  %31 = select i1 %29, i64 %30, i64 %25
+  %32 = select i1 %27, i64 1, i64 %31
+  %33 = and i64 %12, 1
+  %34 = icmp ne i64 %33, 0
+  %35 = and i64 %12, 255
+  %36 = icmp eq i64 %35, 10
+  %37 = or i1 %34, %36
+  %38 = and i64 %12, 2
+  %39 = icmp eq i64 %38, 0
+  %40 = and i64 %12, 4
+  %41 = select i1 %39, i64 %40, i64 %35
+  %42 = select i1 %37, i64 1, i64 %41
+  %43 = icmp ne i64 %32, %42
+  %44 = icmp eq i64 %32, 1
+  %45 = or i1 %44, %43
+  br i1 %45, label %46, label %84
 46:
-  %47 = shl nuw i64 %41, 32
-  %48 = ashr i64 %47, 33
-  %49 = shl nuw i64 %42, 32
-  %50 = ashr i64 %49, 33
-  %51 = sub nsw i64 %48, %50
-  br label %326
+  %47 = icmp eq i64 %32, %42
+  %48 = icmp eq i64 %32, 14
+  %49 = or i1 %48, %47
+  %50 = icmp eq i64 %42, 14
+  %51 = or i1 %50, %49
+  br i1 %51, label %55, label %52
 52:
-  %53 = and i64 %41, 1
-  %54 = icmp ne i64 %53, 0
-  %55 = and i64 %41, 255
-  %56 = icmp eq i64 %55, 10
-  %57 = or i1 %54, %56
-  %58 = and i64 %41, 2
-  %59 = icmp eq i64 %58, 0
-  %60 = and i64 %41, 4
-  %61 = select i1 %59, i64 %60, i64 %55
-  %62 = select i1 %57, i64 1, i64 %61
-  %63 = icmp ne i64 %43, 0
-  %64 = and i64 %42, 255
-  %65 = icmp eq i64 %64, 10
-  %66 = or i1 %63, %65
-  %67 = and i64 %42, 2
-  %68 = icmp eq i64 %67, 0
-  %69 = and i64 %42, 4
-  %70 = select i1 %68, i64 %69, i64 %64
-  %71 = select i1 %66, i64 1, i64 %70
-  %72 = icmp ne i64 %62, %71
-  %73 = icmp eq i64 %62, 1
-  %74 = or i1 %72, %73
-  br i1 %74, label %75, label %123
-75:
-  %76 = icmp eq i64 %62, %71
-  %77 = icmp eq i64 %62, 14
-  %78 = or i1 %76, %77
-  %79 = icmp eq i64 %71, 14
-  %80 = or i1 %79, %78
-  br i1 %80, label %83, label %81
-81:
-  %82 = or i64 %40, 1
-  store i64 %82, ptr %33, align 8
-  br label %83
+  %53 = load i64, ptr %8, align 8
+  %54 = or i64 %53, 1
+  store i64 %54, ptr %8, align 8
+  br label %55
+55:
+  br i1 %44, label %225, label %56
+56:
+  %57 = icmp samesign ult i64 %32, 7
+  br i1 %57, label %222, label %225
+58:
+  br i1 %44, label %239, label %59
+59:
+  %60 = icmp samesign ult i64 %32, 7
+  br i1 %60, label %236, label %239
+61:
+  br i1 %44, label %83, label %84
+62:
+  %63 = shl i64 %13, 32
+  %64 = ashr i64 %63, 33
+  br label %249
+65:
+  %66 = ashr i64 %13, 32
+  %67 = icmp eq i64 %66, 0
+  br i1 %67, label %68, label %249
+68:
+  %69 = load i64, ptr %10, align 8
+  %70 = add i64 %69, 200
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i64, ptr %71, align 8
+  %73 = lshr i64 %13, 8
+  %74 = xor i64 %73, -1
+  %75 = shl nsw i64 %74, 3
+  %76 = add i64 %72, %75
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load i64, ptr %77, align 8
+  %79 = add nsw i64 %78, 40
+  %80 = inttoptr i64 %79 to ptr
+  %81 = load i32, ptr %80, align 4
+  %82 = sext i32 %81 to i64
+  br label %249
 83:
-  %84 = phi i64 [ %40, %75 ], [ %82, %81 ]
-  br i1 %73, label %90, label %85
+  br i1 %24, label %62, label %65
+84:
+  br i1 %29, label %89, label %87
 85:
-  %86 = icmp samesign ult i64 %62, 7
-  br i1 %86, label %87, label %90
+  %86 = phi i64 [ %277, %275 ], [ %274, %272 ], [ %248, %246 ], [ %22, %17 ], [ %88, %87 ], [ %211, %210 ], [ 0, %4 ], [ 0, %212 ]
+  store i64 %86, ptr %0, align 8
+  ret void
 87:
-  %88 = getelementptr inbounds nuw i64, ptr @0, i64 %62
-  %89 = load i64, ptr %88, align 8
-  br label %90
-90:
-  %91 = phi i64 [ %89, %87 ], [ 2, %83 ], [ 0, %85 ]
-  %92 = icmp eq i64 %71, 1
-  br i1 %92, label %272, label %267
+  %88 = sub nsw i64 %13, %12
+  br label %85
+89:
+  %90 = icmp eq i64 %32, 4
+  %91 = load i64, ptr %10, align 8
+  %92 = shl nsw i64 %13, 1
+  br i1 %90, label %95, label %93
 93:
-  br i1 %73, label %99, label %94
-94:
-  %95 = icmp samesign ult i64 %62, 7
-  br i1 %95, label %96, label %99
-96:
-  %97 = getelementptr inbounds nuw i64, ptr @0, i64 %62
-  %98 = load i64, ptr %97, align 8
-  br label %99
-99:
-  %100 = phi i64 [ %98, %96 ], [ 2, %93 ], [ 0, %94 ]
-  br i1 %92, label %280, label %275
-101:
-  br i1 %73, label %120, label %123
-102:
-  %103 = shl nuw i64 %41, 32
-  %104 = ashr i64 %103, 33
-  br label %121
+  %94 = shl nsw i64 %12, 1
+  br label %189
+95:
+  %96 = add i64 %91, 4
+  %97 = add i64 %96, %92
+  %98 = inttoptr i64 %97 to ptr
+  %99 = load i32, ptr %98, align 4
+  %100 = shl nsw i64 %12, 1
+  %101 = add i64 %96, %100
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load i32, ptr %102, align 4
+  %104 = icmp eq i32 %99, %103
+  br i1 %104, label %189, label %105
 105:
-  %106 = load i64, ptr %13, align 8
-  %107 = add i64 %106, 200
+  %106 = add nsw i64 %91, %92
+  %107 = add i64 %106, 4
   %108 = inttoptr i64 %107 to ptr
-  %109 = load i64, ptr %108, align 8
-  %110 = lshr i64 %41, 8
-  %111 = xor i64 %110, -1
-  %112 = shl nsw i64 %111, 3
-  %113 = add i64 %109, %112
+  %109 = load i32, ptr %108, align 4
+  %110 = zext i32 %109 to i64
+  %111 = shl nuw nsw i64 %110, 1
+  %112 = add nsw i64 %111, %91
+  %113 = add i64 %112, 4
   %114 = inttoptr i64 %113 to ptr
-  %115 = load i64, ptr %114, align 8
-  %116 = add nsw i64 %115, 40
-  %117 = inttoptr i64 %116 to ptr
-  %118 = load i32, ptr %117, align 4
-  %119 = sext i32 %118 to i64
-  br label %121
-120:
-  br i1 %54, label %102, label %105
-121:
-  %122 = phi i64 [ %104, %102 ], [ %119, %105 ]
-  br i1 %63, label %283, label %286
-123:
-  %124 = phi i64 [ %84, %101 ], [ %40, %52 ]
-  br i1 %59, label %127, label %125
-125:
-  %126 = sub nsw i64 %41, %42
-  br label %326
-127:
-  %128 = icmp eq i64 %62, 4
-  %129 = load i64, ptr %13, align 8
-  %130 = shl nuw nsw i64 %41, 1
-  br i1 %128, label %133, label %131
-131:
-  %132 = shl nuw nsw i64 %42, 1
-  br label %226
+  %115 = load i32, ptr %114, align 4
+  %116 = add nsw i64 %91, %100
+  %117 = add i64 %116, 4
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load i32, ptr %118, align 4
+  %120 = zext i32 %119 to i64
+  %121 = shl nuw nsw i64 %120, 1
+  %122 = add nsw i64 %121, %91
+  %123 = add i64 %122, 4
+  %124 = inttoptr i64 %123 to ptr
+  %125 = load i32, ptr %124, align 4
+  %126 = icmp eq i32 %125, 6
+  %127 = icmp eq i32 %115, 6
+  %128 = and i1 %127, %126
+  br i1 %128, label %189, label %129
+129:
+  %130 = inttoptr i64 %122 to ptr
+  %131 = load i32, ptr %130, align 4
+  %132 = icmp ult i32 %131, 2
+  br i1 %132, label %157, label %133
 133:
-  %134 = add i64 %129, 4
-  %135 = add i64 %134, %130
-  %136 = inttoptr i64 %135 to ptr
-  %137 = load i32, ptr %136, align 4
-  %138 = shl nuw nsw i64 %42, 1
-  %139 = add i64 %134, %138
-  %140 = inttoptr i64 %139 to ptr
-  %141 = load i32, ptr %140, align 4
-  %142 = icmp eq i32 %137, %141
-  br i1 %142, label %226, label %143
-143:
-  %144 = add nsw i64 %129, %130
-  %145 = add i64 %144, 4
+  %134 = and i64 %13, 5
+  %135 = icmp eq i64 %134, 4
+  br i1 %135, label %136, label %150
+136:
+  %137 = inttoptr i64 %106 to ptr
+  %138 = load i32, ptr %137, align 4
+  %139 = and i32 %138, 1
+  %140 = icmp eq i32 %139, 0
+  br i1 %140, label %150, label %141
+141:
+  %142 = xor i32 %138, %131
+  %143 = icmp ult i32 %142, 2
+  br i1 %143, label %144, label %157
+144:
+  %145 = add nsw i64 %122, 8
   %146 = inttoptr i64 %145 to ptr
   %147 = load i32, ptr %146, align 4
-  %148 = zext i32 %147 to i64
-  %149 = shl nuw nsw i64 %148, 1
-  %150 = add nsw i64 %149, %129
-  %151 = add i64 %150, 4
+  %148 = and i32 %147, 1
+  %149 = icmp eq i32 %148, 0
+  br i1 %149, label %185, label %157
+150:
+  %151 = add nsw i64 %112, 8
   %152 = inttoptr i64 %151 to ptr
   %153 = load i32, ptr %152, align 4
-  %154 = add nsw i64 %129, %138
-  %155 = add i64 %154, 4
-  %156 = inttoptr i64 %155 to ptr
-  %157 = load i32, ptr %156, align 4
-  %158 = zext i32 %157 to i64
-  %159 = shl nuw nsw i64 %158, 1
-  %160 = add nsw i64 %159, %129
-  %161 = add i64 %160, 4
-  %162 = inttoptr i64 %161 to ptr
-  %163 = load i32, ptr %162, align 4
-  %164 = icmp eq i32 %163, 6
-  %165 = icmp eq i32 %153, 6
-  %166 = and i1 %165, %164
-  br i1 %166, label %226, label %167
-167:
-  %168 = inttoptr i64 %160 to ptr
-  %169 = load i32, ptr %168, align 4
-  %170 = icmp ult i32 %169, 2
-  br i1 %170, label %195, label %171
-171:
-  %172 = and i64 %41, 5
-  %173 = icmp eq i64 %172, 4
-  br i1 %173, label %174, label %188
-174:
-  %175 = inttoptr i64 %144 to ptr
-  %176 = load i32, ptr %175, align 4
-  %177 = and i32 %176, 1
-  %178 = icmp eq i32 %177, 0
-  br i1 %178, label %188, label %179
-179:
-  %180 = xor i32 %176, %169
-  %181 = icmp ult i32 %180, 2
-  br i1 %181, label %182, label %195
-182:
-  %183 = add nsw i64 %160, 8
-  %184 = inttoptr i64 %183 to ptr
-  %185 = load i32, ptr %184, align 4
-  %186 = and i32 %185, 1
-  %187 = icmp eq i32 %186, 0
-  br i1 %187, label %223, label %195
-188:
-  %189 = add nsw i64 %150, 8
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load i32, ptr %190, align 4
-  %192 = and i32 %191, 255
-  %193 = icmp ne i32 %192, 6
-  %194 = or i1 %193, %164
-  br i1 %194, label %195, label %223
-195:
-  %196 = inttoptr i64 %150 to ptr
-  %197 = load i32, ptr %196, align 4
-  %198 = icmp ult i32 %197, 2
-  br i1 %198, label %226, label %199
-199:
-  %200 = and i64 %42, 7
-  %201 = icmp eq i64 %200, 4
-  br i1 %201, label %202, label %216
-202:
-  %203 = inttoptr i64 %154 to ptr
-  %204 = load i32, ptr %203, align 4
-  %205 = and i32 %204, 1
-  %206 = icmp eq i32 %205, 0
-  br i1 %206, label %216, label %207
+  %154 = and i32 %153, 255
+  %155 = icmp ne i32 %154, 6
+  %156 = or i1 %155, %126
+  br i1 %156, label %157, label %185
+157:
+  %158 = inttoptr i64 %112 to ptr
+  %159 = load i32, ptr %158, align 4
+  %160 = icmp ult i32 %159, 2
+  br i1 %160, label %189, label %161
+161:
+  %162 = and i64 %12, 7
+  %163 = icmp eq i64 %162, 4
+  br i1 %163, label %164, label %178
+164:
+  %165 = inttoptr i64 %116 to ptr
+  %166 = load i32, ptr %165, align 4
+  %167 = and i32 %166, 1
+  %168 = icmp eq i32 %167, 0
+  br i1 %168, label %178, label %169
+169:
+  %170 = xor i32 %166, %159
+  %171 = icmp ult i32 %170, 2
+  br i1 %171, label %172, label %189
+172:
+  %173 = add nsw i64 %112, 8
+  %174 = inttoptr i64 %173 to ptr
+  %175 = load i32, ptr %174, align 4
+  %176 = and i32 %175, 1
+  %177 = icmp eq i32 %176, 0
+  br i1 %177, label %185, label %189
+178:
+  %179 = add nsw i64 %122, 8
+  %180 = inttoptr i64 %179 to ptr
+  %181 = load i32, ptr %180, align 4
+  %182 = and i32 %181, 255
+  %183 = icmp ne i32 %182, 6
+  %184 = or i1 %183, %127
+  br i1 %184, label %189, label %185
+185:
+  %186 = load i64, ptr %8, align 8
+  %187 = or i64 %186, 1
+  store i64 %187, ptr %8, align 8
+  %188 = load i64, ptr %10, align 8
+  br label %189
+189:
+  %190 = phi i64 [ %94, %93 ], [ %100, %178 ], [ %100, %157 ], [ %100, %169 ], [ %100, %105 ], [ %100, %185 ], [ %100, %172 ], [ %100, %95 ]
+  %191 = phi i64 [ %91, %93 ], [ %91, %178 ], [ %91, %157 ], [ %91, %169 ], [ %91, %105 ], [ %188, %185 ], [ %91, %172 ], [ %91, %95 ]
+  %192 = phi i1 [ false, %93 ], [ true, %178 ], [ true, %157 ], [ true, %169 ], [ true, %105 ], [ true, %185 ], [ true, %172 ], [ false, %95 ]
+  %193 = add nsw i64 %191, %92
+  %194 = inttoptr i64 %193 to ptr
+  %195 = load i32, ptr %194, align 4
+  %196 = lshr i32 %195, 1
+  %197 = zext nneg i32 %196 to i64
+  %198 = add nsw i64 %191, %190
+  %199 = inttoptr i64 %198 to ptr
+  %200 = load i32, ptr %199, align 4
+  %201 = lshr i32 %200, 1
+  %202 = icmp eq i32 %196, %201
+  br i1 %202, label %203, label %275
+203:
+  br i1 %192, label %204, label %207
+204:
+  %205 = add i64 %193, 4
+  %206 = add i64 %198, 4
+  br label %212
 207:
-  %208 = xor i32 %204, %197
-  %209 = icmp ult i32 %208, 2
-  br i1 %209, label %210, label %226
+  %208 = add nsw i64 %193, 8
+  %209 = add nsw i64 %198, 8
+  br label %278
 210:
-  %211 = add nsw i64 %150, 8
-  %212 = inttoptr i64 %211 to ptr
-  %213 = load i32, ptr %212, align 4
-  %214 = and i32 %213, 1
-  %215 = icmp eq i32 %214, 0
-  br i1 %215, label %223, label %226
-216:
-  %217 = add nsw i64 %160, 8
-  %218 = inttoptr i64 %217 to ptr
-  %219 = load i32, ptr %218, align 4
-  %220 = and i32 %219, 255
-  %221 = icmp eq i32 %220, 6
-  br i1 %221, label %222, label %226
+  %211 = sub nsw i64 %13, %12
+  br label %85
+212:
+  %213 = phi i64 [ %205, %204 ], [ %302, %300 ]
+  %214 = phi i64 [ %206, %204 ], [ %303, %300 ]
+  %215 = inttoptr i64 %213 to ptr
+  %216 = load i32, ptr %215, align 4
+  %217 = inttoptr i64 %214 to ptr
+  %218 = load i32, ptr %217, align 4
+  %219 = zext i32 %218 to i64
+  %220 = zext i32 %216 to i64
+  %221 = icmp eq i32 %216, %218
+  br i1 %221, label %85, label %11
 222:
-  br i1 %165, label %226, label %223
-223:
-  %224 = or i64 %124, 1
-  store i64 %224, ptr %33, align 8
-  %225 = load i64, ptr %13, align 8
-  br label %226
-226:
-  %227 = phi i64 [ %132, %131 ], [ %138, %216 ], [ %138, %195 ], [ %138, %207 ], [ %138, %143 ], [ %138, %222 ], [ %138, %223 ], [ %138, %133 ], [ %138, %210 ]
-  %228 = phi i64 [ %129, %131 ], [ %129, %216 ], [ %129, %195 ], [ %129, %207 ], [ %129, %143 ], [ %129, %222 ], [ %225, %223 ], [ %129, %133 ], [ %129, %210 ]
-  %229 = phi i64 [ %124, %131 ], [ %124, %216 ], [ %124, %195 ], [ %124, %207 ], [ %124, %143 ], [ %124, %222 ], [ %224, %223 ], [ %124, %133 ], [ %124, %210 ]
-  %230 = phi i1 [ false, %131 ], [ true, %216 ], [ true, %195 ], [ true, %207 ], [ true, %143 ], [ true, %222 ], [ true, %223 ], [ false, %133 ], [ true, %210 ]
-  %231 = add nsw i64 %228, %130
-  %232 = inttoptr i64 %231 to ptr
-  %233 = load i32, ptr %232, align 4
-  %234 = lshr i32 %233, 1
-  %235 = zext nneg i32 %234 to i64
-  %236 = add nsw i64 %228, %227
-  %237 = inttoptr i64 %236 to ptr
-  %238 = load i32, ptr %237, align 4
-  %239 = lshr i32 %238, 1
-  %240 = icmp eq i32 %234, %239
-  br i1 %240, label %244, label %241
+  %223 = getelementptr inbounds nuw i64, ptr @0, i64 %32
+  %224 = load i64, ptr %223, align 8
+  br label %225
+225:
+  %226 = phi i64 [ %224, %222 ], [ 2, %55 ], [ 0, %56 ]
+  %227 = icmp eq i64 %42, 1
+  br i1 %227, label %233, label %228
+228:
+  %229 = icmp samesign ult i64 %42, 7
+  br i1 %229, label %230, label %233
+230:
+  %231 = getelementptr inbounds nuw i64, ptr @0, i64 %42
+  %232 = load i64, ptr %231, align 8
+  br label %233
+233:
+  %234 = phi i64 [ %232, %230 ], [ 2, %225 ], [ 0, %228 ]
+  %235 = icmp eq i64 %226, %234
+  br i1 %235, label %61, label %58
+236:
+  %237 = getelementptr inbounds nuw i64, ptr @0, i64 %32
+  %238 = load i64, ptr %237, align 8
+  br label %239
+239:
+  %240 = phi i64 [ %238, %236 ], [ 2, %58 ], [ 0, %59 ]
+  br i1 %227, label %246, label %241
 241:
-  %242 = zext nneg i32 %239 to i64
-  %243 = sub nsw i64 %235, %242
-  br label %326
-244:
-  br i1 %230, label %245, label %248
-245:
-  %246 = add i64 %231, 4
-  %247 = add i64 %236, 4
-  br label %257
-248:
-  %249 = add nsw i64 %231, 8
-  %250 = add nsw i64 %236, 8
-  br label %304
+  %242 = icmp samesign ult i64 %42, 7
+  br i1 %242, label %243, label %246
+243:
+  %244 = getelementptr inbounds nuw i64, ptr @1, i64 %42
+  %245 = load i64, ptr %244, align 8
+  br label %246
+246:
+  %247 = phi i64 [ %245, %243 ], [ -2, %239 ], [ 0, %241 ]
+  %248 = add nsw i64 %247, %240
+  br label %85
+249:
+  %250 = phi i64 [ %64, %62 ], [ %82, %68 ], [ %66, %65 ]
+  br i1 %34, label %251, label %254
 251:
-  %252 = sub nsw i64 %41, %42
-  br label %326
-253:
-  %254 = shl i64 %324, 2
-  %255 = add i64 %254, %249
-  %256 = add i64 %254, %250
-  br label %257
+  %252 = shl i64 %12, 32
+  %253 = ashr i64 %252, 33
+  br label %272
+254:
+  %255 = ashr i64 %12, 32
+  %256 = icmp eq i64 %255, 0
+  br i1 %256, label %257, label %272
 257:
-  %258 = phi i64 [ %247, %245 ], [ %256, %253 ]
-  %259 = phi i64 [ %246, %245 ], [ %255, %253 ]
+  %258 = load i64, ptr %10, align 8
+  %259 = add i64 %258, 200
   %260 = inttoptr i64 %259 to ptr
-  %261 = load i32, ptr %260, align 4
-  %262 = zext i32 %261 to i64
-  %263 = inttoptr i64 %258 to ptr
-  %264 = load i32, ptr %263, align 4
-  %265 = zext i32 %264 to i64
-  %266 = icmp eq i32 %261, %264
-  br i1 %266, label %38, label %39
-267:
-  %268 = icmp samesign ult i64 %71, 7
-  br i1 %268, label %269, label %272
-269:
-  %270 = getelementptr inbounds nuw i64, ptr @0, i64 %71
-  %271 = load i64, ptr %270, align 8
+  %261 = load i64, ptr %260, align 8
+  %262 = lshr i64 %12, 8
+  %263 = xor i64 %262, -1
+  %264 = shl nsw i64 %263, 3
+  %265 = add i64 %261, %264
+  %266 = inttoptr i64 %265 to ptr
+  %267 = load i64, ptr %266, align 8
+  %268 = add nsw i64 %267, 40
+  %269 = inttoptr i64 %268 to ptr
+  %270 = load i32, ptr %269, align 4
+  %271 = sext i32 %270 to i64
   br label %272
 272:
-  %273 = phi i64 [ %271, %269 ], [ 2, %90 ], [ 0, %267 ]
-  %274 = icmp eq i64 %91, %273
-  br i1 %274, label %101, label %93
+  %273 = phi i64 [ %253, %251 ], [ %271, %257 ], [ %255, %254 ]
+  %274 = sub nsw i64 %250, %273
+  br label %85
 275:
-  %276 = icmp samesign ult i64 %71, 7
-  br i1 %276, label %277, label %280
-277:
-  %278 = getelementptr inbounds nuw i64, ptr @1, i64 %71
-  %279 = load i64, ptr %278, align 8
-  br label %280
-280:
-  %281 = phi i64 [ %279, %277 ], [ -2, %99 ], [ 0, %275 ]
-  %282 = add nsw i64 %281, %100
-  br label %326
-283:
-  %284 = shl nuw i64 %42, 32
-  %285 = ashr i64 %284, 33
-  br label %301
-286:
-  %287 = load i64, ptr %13, align 8
-  %288 = add i64 %287, 200
-  %289 = inttoptr i64 %288 to ptr
-  %290 = load i64, ptr %289, align 8
-  %291 = lshr i64 %42, 8
-  %292 = xor i64 %291, -1
-  %293 = shl nsw i64 %292, 3
-  %294 = add i64 %290, %293
-  %295 = inttoptr i64 %294 to ptr
-  %296 = load i64, ptr %295, align 8
-  %297 = add nsw i64 %296, 40
-  %298 = inttoptr i64 %297 to ptr
-  %299 = load i32, ptr %298, align 4
-  %300 = sext i32 %299 to i64
-  br label %301
-301:
-  %302 = phi i64 [ %285, %283 ], [ %300, %286 ]
-  %303 = sub nsw i64 %122, %302
-  br label %326
-304:
-  %305 = phi i64 [ 0, %248 ], [ %321, %320 ]
-  %306 = shl nsw i64 %305, 2
-  %307 = add nsw i64 %306, %249
-  %308 = add nsw i64 %306, %250
-  %309 = inttoptr i64 %307 to ptr
-  %310 = load <8 x i32>, ptr %309, align 4
-  %311 = inttoptr i64 %308 to ptr
-  %312 = load <8 x i32>, ptr %311, align 4
-  %313 = icmp ne <8 x i32> %310, %312
-  %314 = bitcast <8 x i1> %313 to i8
-  %315 = icmp eq i8 %314, 0
-  br i1 %315, label %320, label %316
-316:
-  %317 = tail call i8 @llvm.cttz.i8(i8 %314, i1 true)
-  %318 = zext nneg i8 %317 to i64
-  %319 = or disjoint i64 %305, %318
-  br label %323
-320:
-  %321 = add nuw nsw i64 %305, 8
-  %322 = icmp samesign ult i64 %321, %235
-  br i1 %322, label %304, label %323
-323:
-  %324 = phi i64 [ %319, %316 ], [ %321, %320 ]
-  %325 = icmp slt i64 %324, %235
-  br i1 %325, label %253, label %251
-326:
-  %327 = phi i64 [ %51, %46 ], [ %282, %280 ], [ %303, %301 ], [ %126, %125 ], [ %243, %241 ], [ %252, %251 ]
-  store i64 %36, ptr %33, align 8
-  %328 = icmp sgt i64 %327, -1
-  br i1 %328, label %332, label %331
-329:
-  %330 = icmp samesign ult i64 %827, %342
-  br i1 %330, label %331, label %332
-331:
-  store i64 %11, ptr %10, align 8
-  br label %829
-332:
-  %333 = icmp eq i64 %827, %342
-  br i1 %333, label %334, label %338
-334:
-  %335 = load i64, ptr %10, align 8
-  br label %829
-336:
-  store i64 0, ptr %8, align 8
-  call fastcc void @8(ptr %8, i64 %1, i64 %11)
-  %337 = load i64, ptr %8, align 8
-  store i64 %337, ptr %0, align 8
-  ret void
-338:
-  %339 = phi i64 [ %342, %332 ], [ %831, %844 ]
-  %340 = icmp eq i64 %344, %22
-  br i1 %340, label %336, label %341
-341:
-  %342 = phi i64 [ 0, %21 ], [ %339, %338 ]
-  %343 = phi i64 [ 0, %21 ], [ %344, %338 ]
-  %344 = add nuw nsw i64 %343, 1
-  %345 = load i64, ptr %13, align 8
-  %346 = shl i64 %343, 2
-  %347 = add nuw nsw i64 %23, %346
-  %348 = add i64 %347, %345
-  %349 = inttoptr i64 %348 to ptr
-  %350 = load i32, ptr %349, align 4
-  %351 = zext i32 %350 to i64
-  %352 = xor i64 %351, -7046029254386353131
-  %353 = zext i64 %352 to i128
-  %354 = mul nuw i128 %353, %25
-  %355 = lshr i128 %354, 64
-  %356 = xor i128 %355, %354
-  %357 = trunc i128 %356 to i64
-  %358 = add i64 %345, 472
-  %359 = inttoptr i64 %358 to ptr
-  %360 = load i64, ptr %359, align 8
-  %361 = add nsw i64 %360, -16
-  %362 = and i64 %361, %357
-  %363 = add nsw i64 %362, %26
-  %364 = inttoptr i64 %363 to ptr
-  %365 = load i64, ptr %364, align 8
-  %366 = or disjoint i64 %27, %351
-  %367 = icmp eq i64 %365, %366
-  br i1 %367, label %368, label %372
-368:
-  %369 = add i64 %363, 8
-  %370 = inttoptr i64 %369 to ptr
-  %371 = load i64, ptr %370, align 8
-  br label %825
-372:
-  %373 = load i64, ptr %10, align 8
-  %374 = add nsw i64 %345, %28
-  %375 = inttoptr i64 %374 to ptr
-  %376 = load i32, ptr %375, align 4
-  %377 = lshr i32 %376, 1
-  %378 = icmp eq i32 %377, 0
-  br i1 %378, label %706, label %379
-379:
-  %380 = zext nneg i32 %377 to i64
-  %381 = and i64 %351, 3
-  %382 = icmp eq i64 %381, 0
-  %383 = and i32 %350, 1
-  %384 = icmp ne i32 %383, 0
-  %385 = and i64 %351, 254
-  %386 = icmp samesign ult i64 %385, 6
-  %387 = select i1 %384, i1 true, i1 %386
-  %388 = insertelement <8 x i32> poison, i32 %350, i64 0
-  %389 = shufflevector <8 x i32> %388, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %722
-390:
-  br i1 %31, label %691, label %391
-391:
-  %392 = load i64, ptr %33, align 8
-  %393 = icmp eq i64 %807, %723
-  br i1 %393, label %394, label %395
-394:
-  store i64 %392, ptr %33, align 8
-  br label %694
-395:
-  %396 = phi i64 [ %588, %616 ], [ %392, %391 ]
-  %397 = phi i64 [ %621, %616 ], [ %723, %391 ]
-  %398 = phi i64 [ %624, %616 ], [ %807, %391 ]
-  %399 = and i64 %398, 1
-  %400 = and i64 %399, %397
-  %401 = icmp eq i64 %400, 0
-  br i1 %401, label %408, label %402
-402:
-  %403 = shl i64 %398, 32
-  %404 = ashr i64 %403, 33
-  %405 = shl i64 %397, 32
-  %406 = ashr i64 %405, 33
-  %407 = sub nsw i64 %404, %406
-  br label %688
-408:
-  %409 = icmp ne i64 %399, 0
-  %410 = and i64 %398, 255
-  %411 = icmp eq i64 %410, 10
-  %412 = or i1 %409, %411
-  %413 = and i64 %398, 2
-  %414 = icmp eq i64 %413, 0
-  %415 = and i64 %398, 4
-  %416 = select i1 %414, i64 %415, i64 %410
-  %417 = select i1 %412, i64 1, i64 %416
-  %418 = and i64 %397, 1
-  %419 = icmp ne i64 %418, 0
-  %420 = and i64 %397, 255
-  %421 = icmp eq i64 %420, 10
-  %422 = or i1 %419, %421
-  %423 = and i64 %397, 2
-  %424 = icmp eq i64 %423, 0
-  %425 = and i64 %397, 4
-  %426 = select i1 %424, i64 %425, i64 %420
-  %427 = select i1 %422, i64 1, i64 %426
-  %428 = icmp ne i64 %417, %427
-  %429 = icmp eq i64 %417, 1
-  %430 = or i1 %429, %428
-  br i1 %430, label %431, label %482
-431:
-  %432 = icmp eq i64 %417, %427
-  %433 = icmp eq i64 %417, 14
-  %434 = or i1 %433, %432
-  %435 = icmp eq i64 %427, 14
-  %436 = or i1 %435, %434
-  br i1 %436, label %439, label %437
-437:
-  %438 = or i64 %396, 1
-  store i64 %438, ptr %33, align 8
-  br label %439
-439:
-  %440 = phi i64 [ %396, %431 ], [ %438, %437 ]
-  br i1 %429, label %446, label %441
-441:
-  %442 = icmp samesign ult i64 %417, 7
-  br i1 %442, label %443, label %446
-443:
-  %444 = getelementptr inbounds nuw i64, ptr @0, i64 %417
-  %445 = load i64, ptr %444, align 8
-  br label %446
-446:
-  %447 = phi i64 [ %445, %443 ], [ 2, %439 ], [ 0, %441 ]
-  %448 = icmp eq i64 %427, 1
-  br i1 %448, label %631, label %626
-449:
-  br i1 %429, label %455, label %450
-450:
-  %451 = icmp samesign ult i64 %417, 7
-  br i1 %451, label %452, label %455
-452:
-  %453 = getelementptr inbounds nuw i64, ptr @0, i64 %417
-  %454 = load i64, ptr %453, align 8
-  br label %455
-455:
-  %456 = phi i64 [ %454, %452 ], [ 2, %449 ], [ 0, %450 ]
-  br i1 %448, label %639, label %634
-457:
-  br i1 %429, label %479, label %482
-458:
-  %459 = shl i64 %398, 32
-  %460 = ashr i64 %459, 33
-  br label %480
-461:
-  %462 = ashr i64 %398, 32
-  %463 = icmp eq i64 %462, 0
-  br i1 %463, label %464, label %480
-464:
-  %465 = load i64, ptr %13, align 8
-  %466 = add i64 %465, 200
-  %467 = inttoptr i64 %466 to ptr
-  %468 = load i64, ptr %467, align 8
-  %469 = lshr i64 %398, 8
-  %470 = xor i64 %469, -1
-  %471 = shl nsw i64 %470, 3
-  %472 = add i64 %468, %471
-  %473 = inttoptr i64 %472 to ptr
-  %474 = load i64, ptr %473, align 8
-  %475 = add nsw i64 %474, 40
-  %476 = inttoptr i64 %475 to ptr
-  %477 = load i32, ptr %476, align 4
-  %478 = sext i32 %477 to i64
-  br label %480
-479:
-  br i1 %409, label %458, label %461
-480:
-  %481 = phi i64 [ %460, %458 ], [ %478, %464 ], [ %462, %461 ]
-  br i1 %419, label %642, label %645
-482:
-  %483 = phi i64 [ %440, %457 ], [ %396, %408 ]
-  br i1 %414, label %486, label %484
-484:
-  %485 = sub nsw i64 %398, %397
-  br label %688
-486:
-  %487 = icmp eq i64 %417, 4
-  %488 = load i64, ptr %13, align 8
-  %489 = shl nsw i64 %398, 1
-  br i1 %487, label %492, label %490
-490:
-  %491 = shl nsw i64 %397, 1
-  br label %585
-492:
-  %493 = add i64 %488, 4
-  %494 = add i64 %493, %489
-  %495 = inttoptr i64 %494 to ptr
-  %496 = load i32, ptr %495, align 4
-  %497 = shl nsw i64 %397, 1
-  %498 = add i64 %493, %497
-  %499 = inttoptr i64 %498 to ptr
-  %500 = load i32, ptr %499, align 4
-  %501 = icmp eq i32 %496, %500
-  br i1 %501, label %585, label %502
-502:
-  %503 = add nsw i64 %488, %489
-  %504 = add i64 %503, 4
-  %505 = inttoptr i64 %504 to ptr
-  %506 = load i32, ptr %505, align 4
-  %507 = zext i32 %506 to i64
-  %508 = shl nuw nsw i64 %507, 1
-  %509 = add nsw i64 %508, %488
-  %510 = add i64 %509, 4
-  %511 = inttoptr i64 %510 to ptr
-  %512 = load i32, ptr %511, align 4
-  %513 = add nsw i64 %488, %497
-  %514 = add i64 %513, 4
-  %515 = inttoptr i64 %514 to ptr
-  %516 = load i32, ptr %515, align 4
-  %517 = zext i32 %516 to i64
-  %518 = shl nuw nsw i64 %517, 1
-  %519 = add nsw i64 %518, %488
-  %520 = add i64 %519, 4
-  %521 = inttoptr i64 %520 to ptr
-  %522 = load i32, ptr %521, align 4
-  %523 = icmp eq i32 %522, 6
-  %524 = icmp eq i32 %512, 6
-  %525 = and i1 %524, %523
-  br i1 %525, label %585, label %526
-526:
-  %527 = inttoptr i64 %519 to ptr
-  %528 = load i32, ptr %527, align 4
-  %529 = icmp ult i32 %528, 2
-  br i1 %529, label %554, label %530
-530:
-  %531 = and i64 %398, 5
-  %532 = icmp eq i64 %531, 4
-  br i1 %532, label %533, label %547
-533:
-  %534 = inttoptr i64 %503 to ptr
-  %535 = load i32, ptr %534, align 4
-  %536 = and i32 %535, 1
-  %537 = icmp eq i32 %536, 0
-  br i1 %537, label %547, label %538
-538:
-  %539 = xor i32 %535, %528
-  %540 = icmp ult i32 %539, 2
-  br i1 %540, label %541, label %554
-541:
-  %542 = add nsw i64 %519, 8
-  %543 = inttoptr i64 %542 to ptr
-  %544 = load i32, ptr %543, align 4
-  %545 = and i32 %544, 1
-  %546 = icmp eq i32 %545, 0
-  br i1 %546, label %582, label %554
-547:
-  %548 = add nsw i64 %509, 8
-  %549 = inttoptr i64 %548 to ptr
-  %550 = load i32, ptr %549, align 4
-  %551 = and i32 %550, 255
-  %552 = icmp ne i32 %551, 6
-  %553 = or i1 %552, %523
-  br i1 %553, label %554, label %582
-554:
-  %555 = inttoptr i64 %509 to ptr
-  %556 = load i32, ptr %555, align 4
-  %557 = icmp ult i32 %556, 2
-  br i1 %557, label %585, label %558
-558:
-  %559 = and i64 %397, 7
-  %560 = icmp eq i64 %559, 4
-  br i1 %560, label %561, label %575
-561:
-  %562 = inttoptr i64 %513 to ptr
-  %563 = load i32, ptr %562, align 4
-  %564 = and i32 %563, 1
-  %565 = icmp eq i32 %564, 0
-  br i1 %565, label %575, label %566
-566:
-  %567 = xor i32 %563, %556
-  %568 = icmp ult i32 %567, 2
-  br i1 %568, label %569, label %585
-569:
-  %570 = add nsw i64 %509, 8
-  %571 = inttoptr i64 %570 to ptr
-  %572 = load i32, ptr %571, align 4
-  %573 = and i32 %572, 1
-  %574 = icmp eq i32 %573, 0
-  br i1 %574, label %582, label %585
-575:
-  %576 = add nsw i64 %519, 8
-  %577 = inttoptr i64 %576 to ptr
-  %578 = load i32, ptr %577, align 4
-  %579 = and i32 %578, 255
-  %580 = icmp eq i32 %579, 6
-  br i1 %580, label %581, label %585
-581:
-  br i1 %524, label %585, label %582
-582:
-  %583 = or i64 %483, 1
-  store i64 %583, ptr %33, align 8
-  %584 = load i64, ptr %13, align 8
-  br label %585
-585:
-  %586 = phi i64 [ %491, %490 ], [ %497, %575 ], [ %497, %554 ], [ %497, %566 ], [ %497, %502 ], [ %497, %581 ], [ %497, %582 ], [ %497, %492 ], [ %497, %569 ]
-  %587 = phi i64 [ %488, %490 ], [ %488, %575 ], [ %488, %554 ], [ %488, %566 ], [ %488, %502 ], [ %488, %581 ], [ %584, %582 ], [ %488, %492 ], [ %488, %569 ]
-  %588 = phi i64 [ %483, %490 ], [ %483, %575 ], [ %483, %554 ], [ %483, %566 ], [ %483, %502 ], [ %483, %581 ], [ %583, %582 ], [ %483, %492 ], [ %483, %569 ]
-  %589 = phi i1 [ false, %490 ], [ true, %575 ], [ true, %554 ], [ true, %566 ], [ true, %502 ], [ true, %581 ], [ true, %582 ], [ false, %492 ], [ true, %569 ]
-  %590 = add nsw i64 %587, %489
-  %591 = inttoptr i64 %590 to ptr
-  %592 = load i32, ptr %591, align 4
-  %593 = lshr i32 %592, 1
-  %594 = zext nneg i32 %593 to i64
-  %595 = add nsw i64 %587, %586
-  %596 = inttoptr i64 %595 to ptr
-  %597 = load i32, ptr %596, align 4
-  %598 = lshr i32 %597, 1
-  %599 = icmp eq i32 %593, %598
-  br i1 %599, label %603, label %600
-600:
-  %601 = zext nneg i32 %598 to i64
-  %602 = sub nsw i64 %594, %601
-  br label %688
-603:
-  br i1 %589, label %604, label %607
-604:
-  %605 = add i64 %590, 4
-  %606 = add i64 %595, 4
-  br label %616
-607:
-  %608 = add nsw i64 %590, 8
-  %609 = add nsw i64 %595, 8
-  br label %666
-610:
-  %611 = sub nsw i64 %398, %397
-  br label %688
-612:
-  %613 = shl i64 %686, 2
-  %614 = add i64 %613, %608
-  %615 = add i64 %613, %609
-  br label %616
-616:
-  %617 = phi i64 [ %605, %604 ], [ %614, %612 ]
-  %618 = phi i64 [ %606, %604 ], [ %615, %612 ]
-  %619 = inttoptr i64 %618 to ptr
-  %620 = load i32, ptr %619, align 4
-  %621 = zext i32 %620 to i64
-  %622 = inttoptr i64 %617 to ptr
-  %623 = load i32, ptr %622, align 4
-  %624 = zext i32 %623 to i64
-  %625 = icmp eq i32 %623, %620
-  br i1 %625, label %394, label %395
-626:
-  %627 = icmp samesign ult i64 %427, 7
-  br i1 %627, label %628, label %631
-628:
-  %629 = getelementptr inbounds nuw i64, ptr @0, i64 %427
-  %630 = load i64, ptr %629, align 8
-  br label %631
-631:
-  %632 = phi i64 [ %630, %628 ], [ 2, %446 ], [ 0, %626 ]
-  %633 = icmp eq i64 %447, %632
-  br i1 %633, label %457, label %449
-634:
-  %635 = icmp samesign ult i64 %427, 7
-  br i1 %635, label %636, label %639
-636:
-  %637 = getelementptr inbounds nuw i64, ptr @1, i64 %427
-  %638 = load i64, ptr %637, align 8
-  br label %639
-639:
-  %640 = phi i64 [ %638, %636 ], [ -2, %455 ], [ 0, %634 ]
-  %641 = add nsw i64 %640, %456
-  br label %688
-642:
-  %643 = shl i64 %397, 32
-  %644 = ashr i64 %643, 33
-  br label %663
-645:
-  %646 = ashr i64 %397, 32
-  %647 = icmp eq i64 %646, 0
-  br i1 %647, label %648, label %663
-648:
-  %649 = load i64, ptr %13, align 8
-  %650 = add i64 %649, 200
-  %651 = inttoptr i64 %650 to ptr
-  %652 = load i64, ptr %651, align 8
-  %653 = lshr i64 %397, 8
-  %654 = xor i64 %653, -1
-  %655 = shl nsw i64 %654, 3
-  %656 = add i64 %652, %655
-  %657 = inttoptr i64 %656 to ptr
-  %658 = load i64, ptr %657, align 8
-  %659 = add nsw i64 %658, 40
-  %660 = inttoptr i64 %659 to ptr
-  %661 = load i32, ptr %660, align 4
-  %662 = sext i32 %661 to i64
-  br label %663
-663:
-  %664 = phi i64 [ %644, %642 ], [ %662, %648 ], [ %646, %645 ]
-  %665 = sub nsw i64 %481, %664
-  br label %688
-666:
-  %667 = phi i64 [ 0, %607 ], [ %683, %682 ]
-  %668 = shl nsw i64 %667, 2
-  %669 = add nsw i64 %668, %608
-  %670 = add nsw i64 %668, %609
-  %671 = inttoptr i64 %669 to ptr
-  %672 = load <8 x i32>, ptr %671, align 4
-  %673 = inttoptr i64 %670 to ptr
-  %674 = load <8 x i32>, ptr %673, align 4
-  %675 = icmp ne <8 x i32> %672, %674
-  %676 = bitcast <8 x i1> %675 to i8
-  %677 = icmp eq i8 %676, 0
-  br i1 %677, label %682, label %678
-678:
-  %679 = tail call i8 @llvm.cttz.i8(i8 %676, i1 true)
-  %680 = zext nneg i8 %679 to i64
-  %681 = or disjoint i64 %667, %680
-  br label %685
-682:
-  %683 = add nuw nsw i64 %667, 8
-  %684 = icmp samesign ult i64 %683, %594
-  br i1 %684, label %666, label %685
-685:
-  %686 = phi i64 [ %681, %678 ], [ %683, %682 ]
-  %687 = icmp slt i64 %686, %594
-  br i1 %687, label %612, label %610
-688:
-  %689 = phi i64 [ %407, %402 ], [ %641, %639 ], [ %665, %663 ], [ %485, %484 ], [ %602, %600 ], [ %611, %610 ]
-  store i64 %392, ptr %33, align 8
-  %690 = icmp sgt i64 %689, -1
-  br i1 %690, label %694, label %693
-691:
-  %692 = icmp slt i64 %807, %723
-  br i1 %692, label %693, label %694
-693:
-  store i64 %373, ptr %10, align 8
-  br label %694
-694:
-  %695 = phi i64 [ %807, %693 ], [ %723, %691 ], [ %723, %688 ], [ %723, %394 ]
-  %696 = icmp eq i64 %807, %695
-  br i1 %696, label %697, label %720
-697:
-  %698 = load i64, ptr %10, align 8
-  %699 = inttoptr i64 %698 to ptr
-  store i32 %731, ptr %699, align 4
-  %700 = add nsw i64 %698, 4
-  store i64 %700, ptr %10, align 8
-  br label %720
-701:
-  %702 = load i64, ptr %10, align 8
-  %703 = load i64, ptr %13, align 8
-  %704 = add nsw i64 %703, %28
-  %705 = inttoptr i64 %704 to ptr
-  br label %706
-706:
-  %707 = phi ptr [ %705, %701 ], [ %375, %372 ]
-  %708 = phi i64 [ %702, %701 ], [ %373, %372 ]
-  %709 = phi i64 [ %695, %701 ], [ 0, %372 ]
-  %710 = sub nsw i64 %708, %373
-  %711 = load i32, ptr %707, align 4
-  %712 = lshr i32 %711, 1
-  %713 = zext nneg i32 %712 to i64
-  %714 = shl nuw nsw i64 %713, 2
-  %715 = icmp eq i64 %710, %714
-  br i1 %715, label %716, label %717
-716:
-  store i64 %373, ptr %10, align 8
-  br label %809
-717:
-  store i64 0, ptr %7, align 8
-  call fastcc void @6(ptr %7, i64 %1, i64 %373, i64 0)
-  %718 = load i64, ptr %7, align 8
-  %719 = shl i64 %718, 32
-  br label %809
-720:
-  %721 = icmp eq i64 %725, %380
-  br i1 %721, label %701, label %722
-722:
-  %723 = phi i64 [ 0, %379 ], [ %695, %720 ]
-  %724 = phi i64 [ 0, %379 ], [ %725, %720 ]
-  %725 = add nuw nsw i64 %724, 1
-  %726 = load i64, ptr %13, align 8
-  %727 = shl i64 %724, 2
-  %728 = add i64 %29, %727
-  %729 = add i64 %728, %726
-  %730 = inttoptr i64 %729 to ptr
-  %731 = load i32, ptr %730, align 4
-  %732 = zext i32 %731 to i64
-  %733 = add i64 %726, 376
-  %734 = inttoptr i64 %733 to ptr
-  %735 = load i64, ptr %734, align 8
-  %736 = icmp eq i64 %735, %732
-  br i1 %736, label %806, label %737
-737:
-  br i1 %382, label %760, label %738
-738:
-  br i1 %387, label %806, label %739
-739:
-  %740 = shl nuw nsw i64 %732, 1
-  %741 = add nsw i64 %740, %726
-  %742 = add i64 %741, 4
-  %743 = inttoptr i64 %742 to ptr
-  %744 = load i32, ptr %743, align 4
-  %745 = zext i32 %744 to i64
-  %746 = shl nuw nsw i64 %745, 1
-  %747 = add nsw i64 %746, %726
-  %748 = add nsw i64 %747, 8
-  %749 = inttoptr i64 %747 to ptr
-  %750 = load i32, ptr %749, align 4
-  %751 = lshr i32 %750, 1
-  %752 = zext nneg i32 %751 to i64
-  br label %782
-753:
-  %754 = add nsw i64 %741, 8
-  %755 = shl i64 %799, 2
-  %756 = add i64 %754, %755
-  %757 = inttoptr i64 %756 to ptr
-  %758 = load i32, ptr %757, align 4
-  %759 = zext i32 %758 to i64
-  br label %801
-760:
-  %761 = xor i64 %732, -2960836687051489901
-  %762 = zext i64 %761 to i128
-  %763 = mul nuw i128 %762, %353
-  %764 = lshr i128 %763, 64
-  %765 = xor i128 %764, %763
-  %766 = trunc i128 %765 to i64
-  %767 = add i64 %726, 464
-  %768 = inttoptr i64 %767 to ptr
-  %769 = load i64, ptr %768, align 8
-  %770 = add nsw i64 %769, -16
-  %771 = and i64 %770, %766
-  %772 = add nsw i64 %30, %771
-  %773 = inttoptr i64 %772 to ptr
-  %774 = load i64, ptr %773, align 8
-  %775 = shl nuw i64 %732, 32
-  %776 = or disjoint i64 %775, %351
-  %777 = icmp eq i64 %774, %776
-  br i1 %777, label %778, label %804
-778:
-  %779 = add i64 %772, 8
-  %780 = inttoptr i64 %779 to ptr
-  %781 = load i64, ptr %780, align 8
-  br label %801
-782:
-  %783 = phi i64 [ 0, %739 ], [ %796, %795 ]
-  %784 = shl nsw i64 %783, 2
-  %785 = add nsw i64 %748, %784
-  %786 = inttoptr i64 %785 to ptr
-  %787 = load <8 x i32>, ptr %786, align 4
-  %788 = icmp eq <8 x i32> %787, %389
-  %789 = bitcast <8 x i1> %788 to i8
-  %790 = icmp eq i8 %789, 0
-  br i1 %790, label %795, label %791
-791:
-  %792 = tail call i8 @llvm.cttz.i8(i8 %789, i1 true)
-  %793 = zext nneg i8 %792 to i64
-  %794 = or disjoint i64 %783, %793
-  br label %798
-795:
-  %796 = add nuw nsw i64 %783, 8
-  %797 = icmp samesign ult i64 %796, %752
-  br i1 %797, label %782, label %798
-798:
-  %799 = phi i64 [ %794, %791 ], [ %796, %795 ]
-  %800 = icmp slt i64 %799, %752
-  br i1 %800, label %753, label %801
-801:
-  %802 = phi i64 [ %781, %778 ], [ %351, %798 ], [ %759, %753 ]
-  %803 = icmp eq i64 %802, 0
-  br i1 %803, label %804, label %806
-804:
-  store i64 0, ptr %6, align 8
-  call fastcc void @10(ptr %6, i64 %1, i64 %351, i64 %732)
-  %805 = load i64, ptr %6, align 8
-  br label %806
-806:
-  %807 = phi i64 [ %351, %722 ], [ %802, %801 ], [ %805, %804 ], [ %351, %738 ]
-  %808 = icmp eq i64 %724, 0
-  br i1 %808, label %693, label %390
-809:
-  %810 = phi i64 [ %719, %717 ], [ %27, %716 ]
-  %811 = or i64 %810, %709
-  %812 = load i64, ptr %33, align 8
-  %813 = icmp eq i64 %812, 0
-  br i1 %813, label %814, label %825
-814:
-  %815 = load i64, ptr %13, align 8
-  %816 = add i64 %815, 472
-  %817 = inttoptr i64 %816 to ptr
-  %818 = load i64, ptr %817, align 8
-  %819 = add nsw i64 %818, -16
-  %820 = and i64 %819, %357
-  %821 = add nsw i64 %820, %26
-  %822 = inttoptr i64 %821 to ptr
-  store i64 %366, ptr %822, align 8
-  %823 = add i64 %821, 8
-  %824 = inttoptr i64 %823 to ptr
-  store i64 %811, ptr %824, align 8
-  br label %825
-825:
-  %826 = phi i64 [ %371, %368 ], [ %811, %814 ], [ %811, %809 ]
-  %827 = and i64 %826, 4294967295
-  %828 = icmp eq i64 %343, 0
-  br i1 %828, label %331, label %34
-829:
-  %830 = phi i64 [ %11, %331 ], [ %335, %334 ]
-  %831 = phi i64 [ %827, %331 ], [ %342, %334 ]
-  %832 = load i64, ptr %13, align 8
-  %833 = lshr i64 %826, 31
-  %834 = and i64 %833, 8589934590
-  %835 = add nsw i64 %832, %834
-  %836 = add nsw i64 %835, 8
-  %837 = inttoptr i64 %835 to ptr
-  %838 = load i32, ptr %837, align 4
-  %839 = lshr i32 %838, 1
-  %840 = zext nneg i32 %839 to i64
-  %841 = add nuw nsw i64 %840, 7
-  %842 = lshr i64 %841, 3
-  %843 = icmp eq i64 %842, 0
-  br i1 %843, label %844, label %847
-844:
-  %845 = shl nuw nsw i64 %840, 2
-  %846 = add nsw i64 %845, %830
-  store i64 %846, ptr %10, align 8
-  br label %338
-847:
-  %848 = phi i64 [ %850, %847 ], [ %842, %829 ]
-  %849 = phi i64 [ %851, %847 ], [ 0, %829 ]
-  %850 = add nsw i64 %848, -1
-  %851 = add nuw nsw i64 %849, 8
-  %852 = shl nsw i64 %849, 2
-  %853 = add nsw i64 %836, %852
-  %854 = add nsw i64 %852, %830
-  %855 = inttoptr i64 %853 to ptr
-  %856 = load <8 x i32>, ptr %855, align 4
-  %857 = inttoptr i64 %854 to ptr
-  store <8 x i32> %856, ptr %857, align 4
-  %858 = icmp samesign ugt i64 %848, 1
-  br i1 %858, label %847, label %844
+  %276 = zext nneg i32 %201 to i64
+  %277 = sub nsw i64 %197, %276
+  br label %85
+278:
+  %279 = phi i64 [ 0, %207 ], [ %295, %294 ]
+  %280 = shl nsw i64 %279, 2
+  %281 = add nsw i64 %280, %208
+  %282 = add nsw i64 %280, %209
+  %283 = inttoptr i64 %281 to ptr
+  %284 = load <8 x i32>, ptr %283, align 4
+  %285 = inttoptr i64 %282 to ptr
+  %286 = load <8 x i32>, ptr %285, align 4
+  %287 = icmp ne <8 x i32> %284, %286
+  %288 = bitcast <8 x i1> %287 to i8
+  %289 = icmp eq i8 %288, 0
+  br i1 %289, label %294, label %290
+290:
+  %291 = tail call i8 @llvm.cttz.i8(i8 %288, i1 true)
+  %292 = zext nneg i8 %291 to i64
+  %293 = or disjoint i64 %279, %292
+  br label %297
+294:
+  %295 = add nuw nsw i64 %279, 8
+  %296 = icmp samesign ult i64 %295, %197
+  br i1 %296, label %278, label %297
+297:
+  %298 = phi i64 [ %293, %290 ], [ %295, %294 ]
+  %299 = icmp slt i64 %298, %197
+  br i1 %299, label %300, label %210
+300:
+  %301 = shl i64 %298, 2
+  %302 = add i64 %301, %208
+  %303 = add i64 %301, %209
+  br label %212
 }
-define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
-  %5 = alloca i64, align 8
+define internal fastcc void @find_least_variable_9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
   %8 = alloca i64, align 8
   %9 = alloca i64, align 8
   %10 = alloca i64, align 8
   %11 = alloca i64, align 8
-  %12 = add i64 %1, 40
-  %13 = inttoptr i64 %12 to ptr
-  %14 = load i64, ptr %13, align 8
-  %15 = icmp eq i64 %14, 0
-  br i1 %15, label %18, label %16
-16:
-  %17 = phi i64 [ %275, %478 ], [ 0, %4 ], [ 0, %274 ]
-  store i64 %17, ptr %0, align 8
-  ret void
-18:
-  %19 = add i64 %1, 48
-  %20 = inttoptr i64 %19 to ptr
-  %21 = load i64, ptr %20, align 8
-  %22 = add i64 %1, 32
-  %23 = inttoptr i64 %22 to ptr
-  %24 = load i64, ptr %23, align 8
-  %25 = shl nuw nsw i64 %2, 1
-  %26 = add nsw i64 %24, %25
-  %27 = add nsw i64 %26, 8
-  %28 = inttoptr i64 %26 to ptr
-  %29 = load i32, ptr %28, align 4
-  %30 = lshr i32 %29, 1
-  %31 = zext nneg i32 %30 to i64
-  %32 = and i64 %2, 7
-  %33 = icmp eq i64 %32, 0
-  br i1 %33, label %34, label %145
-34:
-  %35 = icmp eq i32 %30, 0
-  br i1 %35, label %122, label %36
-36:
-  %37 = shl nuw nsw i64 %3, 1
-  %38 = xor i64 %3, -2960836687051489901
-  %39 = zext i64 %38 to i128
-  %40 = add nsw i64 %1, 36413952
-  %41 = shl nuw i64 %3, 32
-  br label %278
-42:
-  %43 = and i32 %285, 1
-  %44 = icmp ne i32 %43, 0
-  %45 = and i64 %286, 254
-  %46 = icmp samesign ult i64 %45, 6
-  %47 = select i1 %44, i1 true, i1 %46
-  br i1 %47, label %115, label %48
-48:
-  %49 = load i64, ptr %23, align 8
-  %50 = add nsw i64 %49, %37
-  %51 = add i64 %50, 4
-  %52 = inttoptr i64 %51 to ptr
-  %53 = load i32, ptr %52, align 4
-  %54 = zext i32 %53 to i64
-  %55 = shl nuw nsw i64 %54, 1
-  %56 = add nsw i64 %55, %49
-  %57 = add nsw i64 %56, 8
-  %58 = inttoptr i64 %56 to ptr
-  %59 = load i32, ptr %58, align 4
-  %60 = lshr i32 %59, 1
-  %61 = zext nneg i32 %60 to i64
-  %62 = insertelement <8 x i32> poison, i32 %285, i64 0
-  %63 = shufflevector <8 x i32> %62, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %93
-64:
-  %65 = add nsw i64 %50, 8
-  %66 = shl i64 %110, 2
-  %67 = add i64 %65, %66
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load i32, ptr %68, align 4
-  %70 = zext i32 %69 to i64
-  br label %289
-71:
-  %72 = xor i64 %286, -7046029254386353131
-  %73 = zext i64 %72 to i128
-  %74 = mul nuw i128 %73, %39
-  %75 = lshr i128 %74, 64
-  %76 = xor i128 %75, %74
-  %77 = trunc i128 %76 to i64
-  %78 = load i64, ptr %23, align 8
-  %79 = add i64 %78, 464
-  %80 = inttoptr i64 %79 to ptr
-  %81 = load i64, ptr %80, align 8
-  %82 = add nsw i64 %81, -16
-  %83 = and i64 %82, %77
-  %84 = add nsw i64 %40, %83
-  %85 = inttoptr i64 %84 to ptr
-  %86 = load i64, ptr %85, align 8
-  %87 = or disjoint i64 %41, %286
-  %88 = icmp eq i64 %86, %87
-  br i1 %88, label %89, label %112
-89:
-  %90 = add i64 %84, 8
-  %91 = inttoptr i64 %90 to ptr
-  %92 = load i64, ptr %91, align 8
-  br label %289
-93:
-  %94 = phi i64 [ 0, %48 ], [ %107, %106 ]
-  %95 = shl nsw i64 %94, 2
-  %96 = add nsw i64 %57, %95
-  %97 = inttoptr i64 %96 to ptr
-  %98 = load <8 x i32>, ptr %97, align 4
-  %99 = icmp eq <8 x i32> %98, %63
-  %100 = bitcast <8 x i1> %99 to i8
-  %101 = icmp eq i8 %100, 0
-  br i1 %101, label %106, label %102
-102:
-  %103 = tail call i8 @llvm.cttz.i8(i8 %100, i1 true)
-  %104 = zext nneg i8 %103 to i64
-  %105 = or disjoint i64 %94, %104
-  br label %109
-106:
-  %107 = add nuw nsw i64 %94, 8
-  %108 = icmp samesign ult i64 %107, %61
-  br i1 %108, label %93, label %109
-109:
-  %110 = phi i64 [ %105, %102 ], [ %107, %106 ]
-  %111 = icmp slt i64 %110, %61
-  br i1 %111, label %64, label %289
-112:
-  store i64 0, ptr %5, align 8
-  call fastcc void @10(ptr %5, i64 %1, i64 %286, i64 %3)
-  %113 = load i64, ptr %5, align 8
-  %114 = load i64, ptr %20, align 8
-  br label %115
-115:
-  %116 = phi i64 [ %279, %289 ], [ %114, %112 ], [ %279, %42 ]
-  %117 = phi i64 [ %290, %289 ], [ %113, %112 ], [ %286, %42 ]
-  %118 = trunc i64 %117 to i32
-  %119 = inttoptr i64 %116 to ptr
-  store i32 %118, ptr %119, align 4
-  %120 = add nsw i64 %116, 4
-  store i64 %120, ptr %20, align 8
-  %121 = icmp eq i64 %281, %31
-  br i1 %121, label %122, label %278
-122:
-  br label %123
-123:
-  %124 = phi i64 [ %141, %140 ], [ 0, %122 ]
-  %125 = shl nsw i64 %124, 2
-  %126 = add nsw i64 %125, %21
-  %127 = add nsw i64 %125, %27
-  %128 = inttoptr i64 %126 to ptr
-  %129 = load <8 x i32>, ptr %128, align 4
-  %130 = inttoptr i64 %127 to ptr
-  %131 = load <8 x i32>, ptr %130, align 4
-  %132 = icmp ne <8 x i32> %129, %131
-  %133 = bitcast <8 x i1> %132 to i8
-  %134 = icmp eq i8 %133, 0
-  br i1 %134, label %140, label %135
-135:
-  %136 = tail call i8 @llvm.cttz.i8(i8 %133, i1 true)
-  %137 = zext nneg i8 %136 to i64
-  %138 = or disjoint i64 %124, %137
-  %139 = icmp samesign ult i64 %138, %31
-  br i1 %139, label %143, label %274
-140:
-  %141 = add nuw nsw i64 %124, 8
-  %142 = icmp samesign ult i64 %141, %31
-  br i1 %142, label %123, label %274
-143:
-  store i64 0, ptr %6, align 8
-  call fastcc void @8(ptr %6, i64 %1, i64 %21)
-  %144 = load i64, ptr %6, align 8
-  br label %274
-145:
-  %146 = add i64 %26, 4
-  %147 = inttoptr i64 %146 to ptr
-  %148 = load i32, ptr %147, align 4
-  %149 = zext i32 %148 to i64
-  %150 = and i64 %149, 3
-  %151 = icmp eq i64 %150, 0
-  br i1 %151, label %321, label %292
-152:
-  store i64 0, ptr %7, align 8
-  call fastcc void @10(ptr %7, i64 %1, i64 %149, i64 %3)
-  %153 = load i64, ptr %7, align 8
-  br label %368
-154:
-  store i64 0, ptr %8, align 8
-  call fastcc void @10(ptr %8, i64 %1, i64 %392, i64 %3)
-  %155 = load i64, ptr %8, align 8
-  %156 = load i64, ptr %23, align 8
-  br label %466
-157:
-  store i64 0, ptr %9, align 8
-  call fastcc void @11(ptr %9, i64 %1, i64 %369, i64 %468)
-  %158 = load i64, ptr %9, align 8
-  %159 = tail call i64 @llvm.smax.i64(i64 %158, i64 0)
-  br label %160
-160:
-  %161 = phi i64 [ %159, %157 ], [ %384, %466 ]
-  %162 = add i64 %387, %27
-  %163 = inttoptr i64 %162 to ptr
-  %164 = load i32, ptr %163, align 4
-  %165 = zext i32 %164 to i64
-  %166 = and i64 %165, 3
-  %167 = icmp eq i64 %166, 0
-  br i1 %167, label %197, label %168
-168:
-  %169 = and i32 %164, 1
-  %170 = icmp ne i32 %169, 0
-  %171 = and i64 %165, 254
-  %172 = icmp samesign ult i64 %171, 6
-  %173 = select i1 %170, i1 true, i1 %172
-  br i1 %173, label %240, label %174
-174:
-  %175 = load i64, ptr %23, align 8
-  %176 = add nsw i64 %175, %376
-  %177 = add i64 %176, 4
-  %178 = inttoptr i64 %177 to ptr
-  %179 = load i32, ptr %178, align 4
-  %180 = zext i32 %179 to i64
-  %181 = shl nuw nsw i64 %180, 1
-  %182 = add nsw i64 %181, %175
-  %183 = add nsw i64 %182, 8
-  %184 = inttoptr i64 %182 to ptr
-  %185 = load i32, ptr %184, align 4
-  %186 = lshr i32 %185, 1
-  %187 = zext nneg i32 %186 to i64
-  %188 = insertelement <8 x i32> poison, i32 %164, i64 0
-  %189 = shufflevector <8 x i32> %188, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %219
-190:
-  %191 = add nsw i64 %176, 8
-  %192 = shl i64 %236, 2
-  %193 = add i64 %191, %192
-  %194 = inttoptr i64 %193 to ptr
-  %195 = load i32, ptr %194, align 4
-  %196 = zext i32 %195 to i64
-  br label %475
-197:
-  %198 = xor i64 %165, -7046029254386353131
-  %199 = zext i64 %198 to i128
-  %200 = mul nuw i128 %199, %378
-  %201 = lshr i128 %200, 64
-  %202 = xor i128 %201, %200
-  %203 = trunc i128 %202 to i64
-  %204 = load i64, ptr %23, align 8
-  %205 = add i64 %204, 464
-  %206 = inttoptr i64 %205 to ptr
-  %207 = load i64, ptr %206, align 8
-  %208 = add nsw i64 %207, -16
-  %209 = and i64 %208, %203
-  %210 = add nsw i64 %379, %209
-  %211 = inttoptr i64 %210 to ptr
-  %212 = load i64, ptr %211, align 8
-  %213 = or disjoint i64 %380, %165
-  %214 = icmp eq i64 %212, %213
-  br i1 %214, label %215, label %238
-215:
-  %216 = add i64 %210, 8
-  %217 = inttoptr i64 %216 to ptr
-  %218 = load i64, ptr %217, align 8
-  br label %475
-219:
-  %220 = phi i64 [ 0, %174 ], [ %233, %232 ]
-  %221 = shl nsw i64 %220, 2
-  %222 = add nsw i64 %183, %221
-  %223 = inttoptr i64 %222 to ptr
-  %224 = load <8 x i32>, ptr %223, align 4
-  %225 = icmp eq <8 x i32> %224, %189
-  %226 = bitcast <8 x i1> %225 to i8
-  %227 = icmp eq i8 %226, 0
-  br i1 %227, label %232, label %228
-228:
-  %229 = tail call i8 @llvm.cttz.i8(i8 %226, i1 true)
-  %230 = zext nneg i8 %229 to i64
-  %231 = or disjoint i64 %220, %230
-  br label %235
-232:
-  %233 = add nuw nsw i64 %220, 8
-  %234 = icmp samesign ult i64 %233, %187
-  br i1 %234, label %219, label %235
-235:
-  %236 = phi i64 [ %231, %228 ], [ %233, %232 ]
-  %237 = icmp slt i64 %236, %187
-  br i1 %237, label %190, label %475
-238:
-  store i64 0, ptr %10, align 8
-  call fastcc void @10(ptr %10, i64 %1, i64 %165, i64 %3)
-  %239 = load i64, ptr %10, align 8
-  br label %240
-240:
-  %241 = phi i64 [ %476, %475 ], [ %239, %238 ], [ %165, %168 ]
-  %242 = trunc i64 %241 to i32
-  %243 = shl i64 %161, 2
-  %244 = add i64 %243, %21
-  %245 = inttoptr i64 %244 to ptr
-  store i32 %242, ptr %245, align 4
-  %246 = icmp eq i64 %385, %31
-  br i1 %246, label %247, label %383
-247:
-  %248 = icmp eq i64 %369, %149
-  br i1 %248, label %249, label %269
-249:
-  %250 = phi i64 [ %267, %266 ], [ 0, %247 ]
-  %251 = shl nsw i64 %250, 2
-  %252 = add nsw i64 %251, %21
-  %253 = add nsw i64 %251, %27
-  %254 = inttoptr i64 %252 to ptr
-  %255 = load <8 x i32>, ptr %254, align 4
-  %256 = inttoptr i64 %253 to ptr
-  %257 = load <8 x i32>, ptr %256, align 4
-  %258 = icmp ne <8 x i32> %255, %257
-  %259 = bitcast <8 x i1> %258 to i8
-  %260 = icmp eq i8 %259, 0
-  br i1 %260, label %266, label %261
-261:
-  %262 = tail call i8 @llvm.cttz.i8(i8 %259, i1 true)
-  %263 = zext nneg i8 %262 to i64
-  %264 = or disjoint i64 %250, %263
-  %265 = icmp samesign ult i64 %264, %31
-  br i1 %265, label %269, label %274
-266:
-  %267 = add nuw nsw i64 %250, 8
-  %268 = icmp samesign ult i64 %267, %31
-  br i1 %268, label %249, label %274
-269:
-  %270 = load i64, ptr %13, align 8
-  %271 = icmp eq i64 %270, 0
-  br i1 %271, label %272, label %274
-272:
-  store i64 0, ptr %11, align 8
-  call fastcc void @6(ptr %11, i64 %1, i64 %21, i64 %369)
-  %273 = load i64, ptr %11, align 8
-  br label %274
-274:
-  %275 = phi i64 [ %2, %135 ], [ %144, %143 ], [ %273, %272 ], [ %2, %269 ], [ %2, %261 ], [ %2, %140 ], [ %2, %266 ]
-  store i64 %21, ptr %20, align 8
-  %276 = load i64, ptr %13, align 8
-  %277 = icmp eq i64 %276, 0
-  br i1 %277, label %478, label %16
-278:
-  %279 = phi i64 [ %21, %36 ], [ %120, %115 ]
-  %280 = phi i64 [ 0, %36 ], [ %281, %115 ]
-  %281 = add nuw nsw i64 %280, 1
-  %282 = shl i64 %280, 2
-  %283 = add i64 %282, %27
-  %284 = inttoptr i64 %283 to ptr
-  %285 = load i32, ptr %284, align 4
-  %286 = zext i32 %285 to i64
-  %287 = and i64 %286, 3
-  %288 = icmp eq i64 %287, 0
-  br i1 %288, label %71, label %42
-289:
-  %290 = phi i64 [ %92, %89 ], [ %286, %109 ], [ %70, %64 ]
-  %291 = icmp eq i64 %290, 0
-  br i1 %291, label %112, label %115
-292:
-  %293 = and i32 %148, 1
-  %294 = icmp ne i32 %293, 0
-  %295 = and i64 %149, 254
-  %296 = icmp samesign ult i64 %295, 6
-  %297 = select i1 %294, i1 true, i1 %296
-  br i1 %297, label %368, label %298
-298:
-  %299 = shl nuw nsw i64 %3, 1
-  %300 = add nsw i64 %24, %299
-  %301 = add i64 %300, 4
-  %302 = inttoptr i64 %301 to ptr
-  %303 = load i32, ptr %302, align 4
-  %304 = zext i32 %303 to i64
-  %305 = shl nuw nsw i64 %304, 1
-  %306 = add nsw i64 %305, %24
-  %307 = add nsw i64 %306, 8
-  %308 = inttoptr i64 %306 to ptr
-  %309 = load i32, ptr %308, align 4
-  %310 = lshr i32 %309, 1
-  %311 = zext nneg i32 %310 to i64
-  %312 = insertelement <8 x i32> poison, i32 %148, i64 0
-  %313 = shufflevector <8 x i32> %312, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %346
-314:
-  %315 = add nsw i64 %300, 8
-  %316 = shl i64 %363, 2
-  %317 = add i64 %315, %316
-  %318 = inttoptr i64 %317 to ptr
-  %319 = load i32, ptr %318, align 4
-  %320 = zext i32 %319 to i64
-  br label %365
-321:
-  %322 = xor i64 %149, -7046029254386353131
-  %323 = xor i64 %3, -2960836687051489901
-  %324 = zext i64 %322 to i128
-  %325 = zext i64 %323 to i128
-  %326 = mul nuw i128 %324, %325
-  %327 = lshr i128 %326, 64
-  %328 = xor i128 %327, %326
-  %329 = trunc i128 %328 to i64
-  %330 = add i64 %24, 464
-  %331 = inttoptr i64 %330 to ptr
-  %332 = load i64, ptr %331, align 8
-  %333 = add nsw i64 %1, 36413952
-  %334 = add nsw i64 %332, -16
-  %335 = and i64 %334, %329
-  %336 = add nsw i64 %333, %335
-  %337 = inttoptr i64 %336 to ptr
-  %338 = load i64, ptr %337, align 8
-  %339 = shl nuw i64 %3, 32
-  %340 = or disjoint i64 %339, %149
-  %341 = icmp eq i64 %338, %340
-  br i1 %341, label %342, label %152
-342:
-  %343 = add i64 %336, 8
-  %344 = inttoptr i64 %343 to ptr
-  %345 = load i64, ptr %344, align 8
-  br label %365
-346:
-  %347 = phi i64 [ 0, %298 ], [ %360, %359 ]
-  %348 = shl nsw i64 %347, 2
-  %349 = add nsw i64 %307, %348
-  %350 = inttoptr i64 %349 to ptr
-  %351 = load <8 x i32>, ptr %350, align 4
-  %352 = icmp eq <8 x i32> %351, %313
-  %353 = bitcast <8 x i1> %352 to i8
-  %354 = icmp eq i8 %353, 0
-  br i1 %354, label %359, label %355
-355:
-  %356 = tail call i8 @llvm.cttz.i8(i8 %353, i1 true)
-  %357 = zext nneg i8 %356 to i64
-  %358 = or disjoint i64 %347, %357
-  br label %362
-359:
-  %360 = add nuw nsw i64 %347, 8
-  %361 = icmp samesign ult i64 %360, %311
-  br i1 %361, label %346, label %362
-362:
-  %363 = phi i64 [ %358, %355 ], [ %360, %359 ]
-  %364 = icmp slt i64 %363, %311
-  br i1 %364, label %314, label %365
-365:
-  %366 = phi i64 [ %345, %342 ], [ %149, %362 ], [ %320, %314 ]
-  %367 = icmp eq i64 %366, 0
-  br i1 %367, label %152, label %368
-368:
-  %369 = phi i64 [ %366, %365 ], [ %153, %152 ], [ %149, %292 ]
-  %370 = shl nuw nsw i64 %31, 2
-  %371 = add nsw i64 %370, %21
-  store i64 %371, ptr %20, align 8
-  %372 = icmp eq i32 %30, 0
-  br i1 %372, label %247, label %373
-373:
-  %374 = shl nuw nsw i64 %149, 1
-  %375 = add nuw nsw i64 %374, 8
-  %376 = shl nuw nsw i64 %3, 1
-  %377 = xor i64 %3, -2960836687051489901
-  %378 = zext i64 %377 to i128
-  %379 = add nsw i64 %1, 36413952
-  %380 = shl nuw i64 %3, 32
-  %381 = shl nsw i64 %369, 1
-  %382 = add i64 %381, 8
-  br label %383
-383:
-  %384 = phi i64 [ 0, %373 ], [ %385, %240 ]
-  %385 = add nuw nsw i64 %384, 1
-  %386 = load i64, ptr %23, align 8
-  %387 = shl i64 %384, 2
-  %388 = add nuw nsw i64 %387, %375
-  %389 = add i64 %388, %386
-  %390 = inttoptr i64 %389 to ptr
-  %391 = load i32, ptr %390, align 4
-  %392 = zext i32 %391 to i64
-  %393 = and i64 %392, 3
-  %394 = icmp eq i64 %393, 0
-  br i1 %394, label %423, label %395
-395:
-  %396 = and i32 %391, 1
-  %397 = icmp ne i32 %396, 0
-  %398 = and i64 %392, 254
-  %399 = icmp samesign ult i64 %398, 6
-  %400 = select i1 %397, i1 true, i1 %399
-  br i1 %400, label %466, label %401
-401:
-  %402 = add nsw i64 %386, %376
-  %403 = add i64 %402, 4
-  %404 = inttoptr i64 %403 to ptr
-  %405 = load i32, ptr %404, align 4
-  %406 = zext i32 %405 to i64
-  %407 = shl nuw nsw i64 %406, 1
-  %408 = add nsw i64 %407, %386
-  %409 = add nsw i64 %408, 8
-  %410 = inttoptr i64 %408 to ptr
-  %411 = load i32, ptr %410, align 4
-  %412 = lshr i32 %411, 1
-  %413 = zext nneg i32 %412 to i64
-  %414 = insertelement <8 x i32> poison, i32 %391, i64 0
-  %415 = shufflevector <8 x i32> %414, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %444
-416:
-  %417 = add nsw i64 %402, 8
-  %418 = shl i64 %461, 2
-  %419 = add i64 %417, %418
-  %420 = inttoptr i64 %419 to ptr
-  %421 = load i32, ptr %420, align 4
-  %422 = zext i32 %421 to i64
-  br label %463
-423:
-  %424 = xor i64 %392, -7046029254386353131
-  %425 = zext i64 %424 to i128
-  %426 = mul nuw i128 %425, %378
-  %427 = lshr i128 %426, 64
-  %428 = xor i128 %427, %426
-  %429 = trunc i128 %428 to i64
-  %430 = add i64 %386, 464
-  %431 = inttoptr i64 %430 to ptr
-  %432 = load i64, ptr %431, align 8
-  %433 = add nsw i64 %432, -16
-  %434 = and i64 %433, %429
-  %435 = add nsw i64 %379, %434
-  %436 = inttoptr i64 %435 to ptr
-  %437 = load i64, ptr %436, align 8
-  %438 = or disjoint i64 %380, %392
-  %439 = icmp eq i64 %437, %438
-  br i1 %439, label %440, label %154
-440:
-  %441 = add i64 %435, 8
-  %442 = inttoptr i64 %441 to ptr
-  %443 = load i64, ptr %442, align 8
-  br label %463
-444:
-  %445 = phi i64 [ 0, %401 ], [ %458, %457 ]
-  %446 = shl nsw i64 %445, 2
-  %447 = add nsw i64 %409, %446
-  %448 = inttoptr i64 %447 to ptr
-  %449 = load <8 x i32>, ptr %448, align 4
-  %450 = icmp eq <8 x i32> %449, %415
-  %451 = bitcast <8 x i1> %450 to i8
-  %452 = icmp eq i8 %451, 0
-  br i1 %452, label %457, label %453
-453:
-  %454 = tail call i8 @llvm.cttz.i8(i8 %451, i1 true)
-  %455 = zext nneg i8 %454 to i64
-  %456 = or disjoint i64 %445, %455
-  br label %460
-457:
-  %458 = add nuw nsw i64 %445, 8
-  %459 = icmp samesign ult i64 %458, %413
-  br i1 %459, label %444, label %460
-460:
-  %461 = phi i64 [ %456, %453 ], [ %458, %457 ]
-  %462 = icmp slt i64 %461, %413
-  br i1 %462, label %416, label %463
-463:
-  %464 = phi i64 [ %443, %440 ], [ %392, %460 ], [ %422, %416 ]
-  %465 = icmp eq i64 %464, 0
-  br i1 %465, label %154, label %466
-466:
-  %467 = phi i64 [ %386, %463 ], [ %156, %154 ], [ %386, %395 ]
-  %468 = phi i64 [ %464, %463 ], [ %155, %154 ], [ %392, %395 ]
-  %469 = add i64 %382, %387
-  %470 = add i64 %469, %467
-  %471 = inttoptr i64 %470 to ptr
-  %472 = load i32, ptr %471, align 4
-  %473 = zext i32 %472 to i64
-  %474 = icmp eq i64 %468, %473
-  br i1 %474, label %160, label %157
-475:
-  %476 = phi i64 [ %218, %215 ], [ %165, %235 ], [ %196, %190 ]
-  %477 = icmp eq i64 %476, 0
-  br i1 %477, label %238, label %240
-478:
-  %479 = add nsw i64 %1, 36413952
-  %480 = load i64, ptr %23, align 8
-  %481 = add i64 %480, 464
-  %482 = inttoptr i64 %481 to ptr
-  %483 = load i64, ptr %482, align 8
-  %484 = add nsw i64 %483, -16
-  %485 = xor i64 %2, -7046029254386353131
-  %486 = zext i64 %485 to i128
-  %487 = xor i64 %3, -2960836687051489901
-  %488 = zext i64 %487 to i128
-  %489 = mul nuw i128 %488, %486
-  %490 = lshr i128 %489, 64
-  %491 = xor i128 %490, %489
-  %492 = trunc i128 %491 to i64
-  %493 = and i64 %484, %492
-  %494 = add nsw i64 %479, %493
-  %495 = shl nuw i64 %3, 32
-  %496 = or disjoint i64 %495, %2
-  %497 = inttoptr i64 %494 to ptr
-  store i64 %496, ptr %497, align 8
-  %498 = add i64 %494, 8
-  %499 = inttoptr i64 %498 to ptr
-  store i64 %275, ptr %499, align 8
-  br label %16
-}
-define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
-  %5 = add i64 %1, 32
-  %6 = inttoptr i64 %5 to ptr
-  %7 = load i64, ptr %6, align 8
-  %8 = shl nsw i64 %2, 1
-  %9 = add nsw i64 %7, %8
-  %10 = add nsw i64 %9, 8
-  %11 = inttoptr i64 %9 to ptr
-  %12 = load i32, ptr %11, align 4
-  %13 = lshr i32 %12, 1
-  %14 = zext nneg i32 %13 to i64
-  %15 = icmp ult i32 %12, 258
-  br i1 %15, label %16, label %38
-16:
-  %17 = trunc i64 %3 to i32
-  %18 = insertelement <8 x i32> poison, i32 %17, i64 0
-  %19 = shufflevector <8 x i32> %18, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %20
-20:
-  %21 = phi i64 [ %34, %33 ], [ 0, %16 ]
-  %22 = shl nsw i64 %21, 2
-  %23 = add nsw i64 %22, %10
-  %24 = inttoptr i64 %23 to ptr
-  %25 = load <8 x i32>, ptr %24, align 4
-  %26 = icmp eq <8 x i32> %25, %19
-  %27 = bitcast <8 x i1> %26 to i8
-  %28 = icmp eq i8 %27, 0
-  br i1 %28, label %33, label %29
-29:
-  %30 = tail call i8 @llvm.cttz.i8(i8 %27, i1 true)
-  %31 = zext nneg i8 %30 to i64
-  %32 = or disjoint i64 %21, %31
-  br label %693
-33:
-  %34 = add nuw nsw i64 %21, 8
-  %35 = icmp samesign ult i64 %34, %14
-  br i1 %35, label %20, label %693
-36:
-  %37 = phi i64 [ -1, %692 ], [ %696, %693 ], [ %681, %685 ]
-  store i64 %37, ptr %0, align 8
-  ret void
-38:
-  %39 = add i64 %1, 40
-  %40 = inttoptr i64 %39 to ptr
-  %41 = load i64, ptr %40, align 8
-  %42 = shl i64 %3, 32
-  %43 = add nsw i64 %1, 35652096
-  br label %44
+  %12 = alloca i64, align 8
+  %13 = alloca i64, align 8
+  %14 = alloca i64, align 8
+  %15 = alloca i64, align 8
+  %16 = alloca i64, align 8
+  %17 = alloca i64, align 8
+  %18 = alloca i64, align 8
+  %19 = alloca i64, align 8
+  %20 = alloca i64, align 8
+  %21 = alloca i64, align 8
+  %22 = alloca i64, align 8
+  %23 = alloca i64, align 8
+  %24 = alloca i64, align 8
+  %25 = alloca i64, align 8
+  store i64 0, ptr %25, align 8
+  %26 = add i64 %1, 32
+  %27 = inttoptr i64 %26 to ptr
+  %28 = shl nsw i64 %3, 1
+  %29 = load i64, ptr %27, align 8
+  %30 = add nsw i64 %29, %28
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i32, ptr %31, align 4
+  %33 = and i32 %32, -2
+  %34 = icmp eq i32 %33, 2
+  br i1 %34, label %1250, label %35
+35:
+  %36 = add i64 %29, 456
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load i64, ptr %37, align 8
+  %39 = icmp eq i64 %4, 0
+  %40 = icmp eq i64 %38, 1
+  %41 = select i1 %39, i1 %40, i1 false
+  %42 = and i64 %2, 7
+  %43 = icmp ne i64 %42, 4
+  br i1 %43, label %547, label %44
 44:
-  %45 = phi i64 [ %14, %38 ], [ %680, %677 ]
-  %46 = phi i64 [ 0, %38 ], [ %681, %677 ]
-  %47 = add nsw i64 %46, %45
-  %48 = ashr i64 %47, 1
-  %49 = shl i64 %48, 2
-  %50 = add i64 %49, %10
-  %51 = inttoptr i64 %50 to ptr
-  %52 = load i32, ptr %51, align 4
-  %53 = zext i32 %52 to i64
-  %54 = or i64 %3, %53
-  %55 = and i64 %54, 3
-  %56 = icmp eq i64 %55, 0
-  br i1 %56, label %350, label %57
-57:
-  %58 = icmp eq i64 %3, %53
-  br i1 %58, label %347, label %59
-59:
-  %60 = phi i64 [ %280, %275 ], [ %3, %57 ]
-  %61 = phi i64 [ %283, %275 ], [ %53, %57 ]
-  %62 = and i64 %61, 1
-  %63 = and i64 %62, %60
-  %64 = icmp eq i64 %63, 0
-  br i1 %64, label %71, label %65
-65:
-  %66 = shl nuw i64 %61, 32
-  %67 = ashr i64 %66, 33
-  %68 = shl i64 %60, 32
-  %69 = ashr i64 %68, 33
-  %70 = sub nsw i64 %67, %69
-  br label %347
-71:
-  %72 = icmp ne i64 %62, 0
-  %73 = and i64 %61, 255
-  %74 = icmp eq i64 %73, 10
-  %75 = or i1 %72, %74
-  %76 = and i64 %61, 2
-  %77 = icmp eq i64 %76, 0
-  %78 = and i64 %61, 4
-  %79 = select i1 %77, i64 %78, i64 %73
-  %80 = select i1 %75, i64 1, i64 %79
-  %81 = and i64 %60, 1
-  %82 = icmp ne i64 %81, 0
-  %83 = and i64 %60, 255
-  %84 = icmp eq i64 %83, 10
-  %85 = or i1 %82, %84
-  %86 = and i64 %60, 2
-  %87 = icmp eq i64 %86, 0
-  %88 = and i64 %60, 4
-  %89 = select i1 %87, i64 %88, i64 %83
-  %90 = select i1 %85, i64 1, i64 %89
-  %91 = icmp ne i64 %80, %90
-  %92 = icmp eq i64 %80, 1
-  %93 = or i1 %92, %91
-  br i1 %93, label %94, label %142
-94:
-  %95 = icmp eq i64 %80, %90
-  %96 = icmp eq i64 %80, 14
-  %97 = or i1 %96, %95
-  %98 = icmp eq i64 %90, 14
-  %99 = or i1 %98, %97
-  br i1 %99, label %103, label %100
-100:
-  %101 = load i64, ptr %40, align 8
-  %102 = or i64 %101, 1
-  store i64 %102, ptr %40, align 8
-  br label %103
-103:
-  br i1 %92, label %109, label %104
-104:
-  %105 = icmp samesign ult i64 %80, 7
-  br i1 %105, label %106, label %109
-106:
-  %107 = getelementptr inbounds nuw i64, ptr @0, i64 %80
-  %108 = load i64, ptr %107, align 8
-  br label %109
-109:
-  %110 = phi i64 [ %108, %106 ], [ 2, %103 ], [ 0, %104 ]
-  %111 = icmp eq i64 %90, 1
-  br i1 %111, label %290, label %285
-112:
-  br i1 %92, label %118, label %113
+  %45 = shl nsw i64 %2, 1
+  %46 = add nsw i64 %29, %45
+  %47 = inttoptr i64 %46 to ptr
+  %48 = load i32, ptr %47, align 4
+  %49 = lshr i32 %48, 1
+  %50 = icmp eq i32 %49, 0
+  br i1 %50, label %1078, label %51
+51:
+  %52 = zext nneg i32 %49 to i64
+  %53 = add i64 %46, 4
+  %54 = inttoptr i64 %53 to ptr
+  %55 = load i32, ptr %54, align 4
+  %56 = zext i32 %55 to i64
+  %57 = shl nuw nsw i64 %56, 1
+  %58 = shl nuw nsw i64 %52, 2
+  %59 = add i64 %29, 4
+  %60 = add i64 %59, %58
+  %61 = add i64 %60, %57
+  %62 = inttoptr i64 %61 to ptr
+  %63 = load i32, ptr %62, align 4
+  %64 = and i32 %63, 3
+  %65 = icmp eq i32 %64, 0
+  %66 = select i1 %65, i1 true, i1 %41
+  br i1 %66, label %1078, label %67
+67:
+  %68 = or disjoint i64 %45, 4
+  %69 = add i64 %29, %68
+  %70 = inttoptr i64 %69 to ptr
+  %71 = load i32, ptr %70, align 4
+  %72 = zext i32 %71 to i64
+  %73 = xor i64 %72, -7046029254386353131
+  %74 = xor i64 %3, -2960836687051489901
+  %75 = zext i64 %73 to i128
+  %76 = zext i64 %74 to i128
+  %77 = mul nuw i128 %75, %76
+  %78 = lshr i128 %77, 64
+  %79 = xor i128 %78, %77
+  %80 = trunc i128 %79 to i64
+  %81 = add i64 %29, 472
+  %82 = inttoptr i64 %81 to ptr
+  %83 = load i64, ptr %82, align 8
+  %84 = add nsw i64 %1, 44806656
+  %85 = add nsw i64 %83, -16
+  %86 = and i64 %85, %80
+  %87 = add nsw i64 %86, %84
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = shl i64 %3, 32
+  %91 = or disjoint i64 %90, %72
+  %92 = icmp eq i64 %89, %91
+  br i1 %92, label %290, label %296
+93:
+  %94 = phi i64 [ 0, %96 ], [ %247, %239 ]
+  %95 = icmp eq i64 %511, %491
+  br i1 %95, label %249, label %508
+96:
+  %97 = icmp slt i64 %509, 1
+  br i1 %97, label %93, label %98
+98:
+  %99 = add i64 %493, %512
+  %100 = inttoptr i64 %99 to ptr
+  br label %514
+101:
+  %102 = add i64 %527, 4
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load i32, ptr %103, align 4
+  %105 = zext i32 %104 to i64
+  %106 = shl nuw nsw i64 %105, 1
+  %107 = shl i64 %150, 2
+  %108 = add i64 %525, 8
+  %109 = add i64 %108, %107
+  %110 = add i64 %109, %106
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i32, ptr %111, align 4
+  br label %113
 113:
-  %114 = icmp samesign ult i64 %80, 7
-  br i1 %114, label %115, label %118
-115:
-  %116 = getelementptr inbounds nuw i64, ptr @0, i64 %80
-  %117 = load i64, ptr %116, align 8
-  br label %118
-118:
-  %119 = phi i64 [ %117, %115 ], [ 2, %112 ], [ 0, %113 ]
-  br i1 %111, label %298, label %293
-120:
-  br i1 %92, label %139, label %142
-121:
-  %122 = shl nuw i64 %61, 32
-  %123 = ashr i64 %122, 33
-  br label %140
-124:
-  %125 = load i64, ptr %6, align 8
-  %126 = add i64 %125, 200
-  %127 = inttoptr i64 %126 to ptr
-  %128 = load i64, ptr %127, align 8
-  %129 = lshr i64 %61, 8
-  %130 = xor i64 %129, -1
-  %131 = shl nsw i64 %130, 3
-  %132 = add i64 %128, %131
-  %133 = inttoptr i64 %132 to ptr
-  %134 = load i64, ptr %133, align 8
-  %135 = add nsw i64 %134, 40
-  %136 = inttoptr i64 %135 to ptr
-  %137 = load i32, ptr %136, align 4
-  %138 = sext i32 %137 to i64
-  br label %140
-139:
-  br i1 %72, label %121, label %124
-140:
-  %141 = phi i64 [ %123, %121 ], [ %138, %124 ]
-  br i1 %82, label %301, label %304
+  %114 = phi i32 [ %112, %101 ], [ %524, %149 ]
+  %115 = zext i32 %114 to i64
+  %116 = add i64 %525, %68
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i32, ptr %117, align 4
+  %119 = zext i32 %118 to i64
+  store i64 0, ptr %16, align 8
+  call fastcc void @find_position_5(ptr %16, i64 %1, i64 %119, i64 %115)
+  %120 = load i64, ptr %16, align 8
+  %121 = tail call i64 @llvm.smax.i64(i64 %120, i64 0)
+  %122 = load i64, ptr %27, align 8
+  %123 = shl i64 %121, 2
+  %124 = add i64 %494, %122
+  %125 = add i64 %124, %123
+  %126 = inttoptr i64 %125 to ptr
+  %127 = load i32, ptr %126, align 4
+  %128 = zext i32 %127 to i64
+  %129 = add i64 %122, 376
+  %130 = inttoptr i64 %129 to ptr
+  %131 = load i64, ptr %130, align 8
+  %132 = icmp eq i64 %131, %523
+  br i1 %132, label %535, label %152
+133:
+  %134 = phi i64 [ 0, %514 ], [ %147, %146 ]
+  %135 = shl nsw i64 %134, 2
+  %136 = add nsw i64 %528, %135
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load <8 x i32>, ptr %137, align 4
+  %139 = icmp eq <8 x i32> %138, %534
+  %140 = bitcast <8 x i1> %139 to i8
+  %141 = icmp eq i8 %140, 0
+  br i1 %141, label %146, label %142
 142:
-  br i1 %77, label %145, label %143
-143:
-  %144 = sub nsw i64 %61, %60
-  br label %347
-145:
-  %146 = icmp eq i64 %80, 4
-  %147 = load i64, ptr %6, align 8
-  %148 = shl nuw nsw i64 %61, 1
-  br i1 %146, label %151, label %149
+  %143 = tail call i8 @llvm.cttz.i8(i8 %140, i1 true)
+  %144 = zext nneg i8 %143 to i64
+  %145 = or disjoint i64 %134, %144
+  br label %149
+146:
+  %147 = add nuw nsw i64 %134, 8
+  %148 = icmp samesign ult i64 %147, %532
+  br i1 %148, label %133, label %149
 149:
-  %150 = shl nsw i64 %60, 1
-  br label %245
-151:
-  %152 = add i64 %147, 4
-  %153 = add i64 %152, %148
-  %154 = inttoptr i64 %153 to ptr
-  %155 = load i32, ptr %154, align 4
-  %156 = shl nsw i64 %60, 1
-  %157 = add i64 %152, %156
-  %158 = inttoptr i64 %157 to ptr
-  %159 = load i32, ptr %158, align 4
-  %160 = icmp eq i32 %155, %159
-  br i1 %160, label %245, label %161
+  %150 = phi i64 [ %145, %142 ], [ %147, %146 ]
+  %151 = icmp slt i64 %150, %532
+  br i1 %151, label %101, label %113
+152:
+  %153 = and i64 %128, 3
+  %154 = icmp eq i64 %153, 0
+  br i1 %154, label %183, label %155
+155:
+  %156 = and i32 %127, 1
+  %157 = icmp ne i32 %156, 0
+  %158 = and i64 %128, 254
+  %159 = icmp samesign ult i64 %158, 6
+  %160 = select i1 %157, i1 true, i1 %159
+  br i1 %160, label %535, label %161
 161:
-  %162 = add nsw i64 %147, %148
+  %162 = add nsw i64 %122, %526
   %163 = add i64 %162, 4
   %164 = inttoptr i64 %163 to ptr
   %165 = load i32, ptr %164, align 4
   %166 = zext i32 %165 to i64
   %167 = shl nuw nsw i64 %166, 1
-  %168 = add nsw i64 %167, %147
-  %169 = add i64 %168, 4
-  %170 = inttoptr i64 %169 to ptr
+  %168 = add nsw i64 %167, %122
+  %169 = add nsw i64 %168, 8
+  %170 = inttoptr i64 %168 to ptr
   %171 = load i32, ptr %170, align 4
-  %172 = add nsw i64 %147, %156
-  %173 = add i64 %172, 4
-  %174 = inttoptr i64 %173 to ptr
-  %175 = load i32, ptr %174, align 4
-  %176 = zext i32 %175 to i64
-  %177 = shl nuw nsw i64 %176, 1
-  %178 = add nsw i64 %177, %147
-  %179 = add i64 %178, 4
+  %172 = lshr i32 %171, 1
+  %173 = zext nneg i32 %172 to i64
+  %174 = insertelement <8 x i32> poison, i32 %127, i64 0
+  %175 = shufflevector <8 x i32> %174, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %207
+176:
+  %177 = add nsw i64 %162, 8
+  %178 = shl i64 %224, 2
+  %179 = add i64 %177, %178
   %180 = inttoptr i64 %179 to ptr
   %181 = load i32, ptr %180, align 4
-  %182 = icmp eq i32 %181, 6
-  %183 = icmp eq i32 %171, 6
-  %184 = and i1 %183, %182
-  br i1 %184, label %245, label %185
-185:
-  %186 = inttoptr i64 %178 to ptr
-  %187 = load i32, ptr %186, align 4
-  %188 = icmp ult i32 %187, 2
-  br i1 %188, label %213, label %189
-189:
-  %190 = and i64 %61, 5
-  %191 = icmp eq i64 %190, 4
-  br i1 %191, label %192, label %206
-192:
-  %193 = inttoptr i64 %162 to ptr
-  %194 = load i32, ptr %193, align 4
-  %195 = and i32 %194, 1
-  %196 = icmp eq i32 %195, 0
-  br i1 %196, label %206, label %197
-197:
-  %198 = xor i32 %194, %187
-  %199 = icmp ult i32 %198, 2
-  br i1 %199, label %200, label %213
-200:
-  %201 = add nsw i64 %178, 8
-  %202 = inttoptr i64 %201 to ptr
-  %203 = load i32, ptr %202, align 4
-  %204 = and i32 %203, 1
-  %205 = icmp eq i32 %204, 0
-  br i1 %205, label %241, label %213
-206:
-  %207 = add nsw i64 %168, 8
-  %208 = inttoptr i64 %207 to ptr
-  %209 = load i32, ptr %208, align 4
-  %210 = and i32 %209, 255
-  %211 = icmp ne i32 %210, 6
-  %212 = or i1 %182, %211
-  br i1 %212, label %213, label %241
-213:
-  %214 = inttoptr i64 %168 to ptr
-  %215 = load i32, ptr %214, align 4
-  %216 = icmp ult i32 %215, 2
-  br i1 %216, label %245, label %217
-217:
-  %218 = and i64 %60, 7
-  %219 = icmp eq i64 %218, 4
-  br i1 %219, label %220, label %234
+  %182 = zext i32 %181 to i64
+  br label %226
+183:
+  %184 = xor i64 %128, -7046029254386353131
+  %185 = xor i64 %523, -2960836687051489901
+  %186 = zext i64 %184 to i128
+  %187 = zext i64 %185 to i128
+  %188 = mul nuw i128 %186, %187
+  %189 = lshr i128 %188, 64
+  %190 = xor i128 %189, %188
+  %191 = trunc i128 %190 to i64
+  %192 = add i64 %122, 464
+  %193 = inttoptr i64 %192 to ptr
+  %194 = load i64, ptr %193, align 8
+  %195 = add nsw i64 %194, -16
+  %196 = and i64 %195, %191
+  %197 = add nsw i64 %495, %196
+  %198 = inttoptr i64 %197 to ptr
+  %199 = load i64, ptr %198, align 8
+  %200 = shl nuw i64 %523, 32
+  %201 = or disjoint i64 %200, %128
+  %202 = icmp eq i64 %199, %201
+  br i1 %202, label %203, label %229
+203:
+  %204 = add i64 %197, 8
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load i64, ptr %205, align 8
+  br label %226
+207:
+  %208 = phi i64 [ 0, %161 ], [ %221, %220 ]
+  %209 = shl nsw i64 %208, 2
+  %210 = add nsw i64 %169, %209
+  %211 = inttoptr i64 %210 to ptr
+  %212 = load <8 x i32>, ptr %211, align 4
+  %213 = icmp eq <8 x i32> %212, %175
+  %214 = bitcast <8 x i1> %213 to i8
+  %215 = icmp eq i8 %214, 0
+  br i1 %215, label %220, label %216
+216:
+  %217 = tail call i8 @llvm.cttz.i8(i8 %214, i1 true)
+  %218 = zext nneg i8 %217 to i64
+  %219 = or disjoint i64 %208, %218
+  br label %223
 220:
-  %221 = inttoptr i64 %172 to ptr
-  %222 = load i32, ptr %221, align 4
-  %223 = and i32 %222, 1
-  %224 = icmp eq i32 %223, 0
-  br i1 %224, label %234, label %225
-225:
-  %226 = xor i32 %222, %215
-  %227 = icmp ult i32 %226, 2
-  br i1 %227, label %228, label %245
-228:
-  %229 = add nsw i64 %168, 8
-  %230 = inttoptr i64 %229 to ptr
-  %231 = load i32, ptr %230, align 4
-  %232 = and i32 %231, 1
-  %233 = icmp eq i32 %232, 0
-  br i1 %233, label %241, label %245
+  %221 = add nuw nsw i64 %208, 8
+  %222 = icmp samesign ult i64 %221, %173
+  br i1 %222, label %207, label %223
+223:
+  %224 = phi i64 [ %219, %216 ], [ %221, %220 ]
+  %225 = icmp slt i64 %224, %173
+  br i1 %225, label %176, label %226
+226:
+  %227 = phi i64 [ %206, %203 ], [ %128, %223 ], [ %182, %176 ]
+  %228 = icmp eq i64 %227, 0
+  br i1 %228, label %229, label %535
+229:
+  store i64 0, ptr %15, align 8
+  call fastcc void @rename_object_3(ptr %15, i64 %1, i64 %128, i64 %523)
+  %230 = load i64, ptr %15, align 8
+  br label %535
+231:
+  br i1 %39, label %232, label %234
+232:
+  %233 = icmp slt i64 %536, %516
+  br i1 %233, label %238, label %239
 234:
-  %235 = add nsw i64 %178, 8
-  %236 = inttoptr i64 %235 to ptr
-  %237 = load i32, ptr %236, align 4
-  %238 = and i32 %237, 255
-  %239 = icmp ne i32 %238, 6
-  %240 = or i1 %183, %239
-  br i1 %240, label %245, label %241
-241:
-  %242 = load i64, ptr %40, align 8
-  %243 = or i64 %242, 1
-  store i64 %243, ptr %40, align 8
-  %244 = load i64, ptr %6, align 8
-  br label %245
-245:
-  %246 = phi i64 [ %150, %149 ], [ %156, %234 ], [ %156, %213 ], [ %156, %225 ], [ %156, %161 ], [ %156, %228 ], [ %156, %241 ], [ %156, %151 ]
-  %247 = phi i64 [ %147, %149 ], [ %147, %234 ], [ %147, %213 ], [ %147, %225 ], [ %147, %161 ], [ %147, %228 ], [ %244, %241 ], [ %147, %151 ]
-  %248 = phi i1 [ false, %149 ], [ true, %234 ], [ true, %213 ], [ true, %225 ], [ true, %161 ], [ true, %228 ], [ true, %241 ], [ false, %151 ]
-  %249 = add nsw i64 %247, %148
-  %250 = inttoptr i64 %249 to ptr
-  %251 = load i32, ptr %250, align 4
-  %252 = lshr i32 %251, 1
-  %253 = zext nneg i32 %252 to i64
-  %254 = add nsw i64 %247, %246
-  %255 = inttoptr i64 %254 to ptr
+  %235 = load i64, ptr %459, align 8
+  store i64 0, ptr %14, align 8
+  call fastcc void @compare_8(ptr %14, i64 %1, i64 %536, i64 %516)
+  %236 = load i64, ptr %14, align 8
+  store i64 %235, ptr %459, align 8
+  %237 = icmp sgt i64 %236, -1
+  br i1 %237, label %239, label %238
+238:
+  br label %239
+239:
+  %240 = phi i64 [ %536, %238 ], [ %516, %234 ], [ %516, %232 ]
+  %241 = phi i64 [ 0, %238 ], [ %515, %234 ], [ %515, %232 ]
+  %242 = shl i64 %241, 2
+  %243 = add i64 %242, %469
+  %244 = inttoptr i64 %243 to ptr
+  store i32 %522, ptr %244, align 4
+  %245 = icmp eq i64 %536, %240
+  %246 = zext i1 %245 to i64
+  %247 = add nsw i64 %241, %246
+  %248 = icmp eq i64 %518, %509
+  br i1 %248, label %93, label %514
+249:
+  %250 = phi i64 [ 1, %508 ], [ %94, %93 ]
+  %251 = load i64, ptr %27, align 8
+  br label %252
+252:
+  %253 = phi i64 [ %484, %481 ], [ %251, %249 ]
+  %254 = phi i64 [ %476, %481 ], [ %250, %249 ]
+  %255 = inttoptr i64 %469 to ptr
   %256 = load i32, ptr %255, align 4
-  %257 = lshr i32 %256, 1
-  %258 = icmp eq i32 %252, %257
-  br i1 %258, label %262, label %259
-259:
-  %260 = zext nneg i32 %257 to i64
-  %261 = sub nsw i64 %253, %260
-  br label %347
+  %257 = zext i32 %256 to i64
+  %258 = add i64 %253, 376
+  %259 = inttoptr i64 %258 to ptr
+  %260 = load i64, ptr %259, align 8
+  %261 = icmp eq i64 %260, %257
+  br i1 %261, label %538, label %262
 262:
-  br i1 %248, label %263, label %266
-263:
-  %264 = add i64 %249, 4
-  %265 = add i64 %254, 4
-  br label %275
-266:
-  %267 = add nsw i64 %249, 8
-  %268 = add nsw i64 %254, 8
-  br label %325
-269:
-  %270 = sub nsw i64 %61, %60
-  br label %347
-271:
-  %272 = shl i64 %345, 2
-  %273 = add i64 %272, %267
-  %274 = add i64 %272, %268
-  br label %275
-275:
-  %276 = phi i64 [ %264, %263 ], [ %273, %271 ]
-  %277 = phi i64 [ %265, %263 ], [ %274, %271 ]
+  %263 = xor i64 %2, -7046029254386353131
+  %264 = xor i64 %257, -2960836687051489901
+  %265 = zext i64 %263 to i128
+  %266 = zext i64 %264 to i128
+  %267 = mul nuw i128 %266, %265
+  %268 = lshr i128 %267, 64
+  %269 = xor i128 %268, %267
+  %270 = trunc i128 %269 to i64
+  %271 = add i64 %253, 464
+  %272 = inttoptr i64 %271 to ptr
+  %273 = load i64, ptr %272, align 8
+  %274 = add nsw i64 %1, 36418048
+  %275 = add nsw i64 %273, -16
+  %276 = and i64 %275, %270
+  %277 = add nsw i64 %274, %276
   %278 = inttoptr i64 %277 to ptr
-  %279 = load i32, ptr %278, align 4
-  %280 = zext i32 %279 to i64
-  %281 = inttoptr i64 %276 to ptr
-  %282 = load i32, ptr %281, align 4
-  %283 = zext i32 %282 to i64
-  %284 = icmp eq i32 %282, %279
-  br i1 %284, label %347, label %59
-285:
-  %286 = icmp samesign ult i64 %90, 7
-  br i1 %286, label %287, label %290
-287:
-  %288 = getelementptr inbounds nuw i64, ptr @0, i64 %90
-  %289 = load i64, ptr %288, align 8
-  br label %290
+  %279 = load i64, ptr %278, align 8
+  %280 = shl nuw i64 %257, 32
+  %281 = or i64 %280, %2
+  %282 = icmp eq i64 %279, %281
+  br i1 %282, label %283, label %288
+283:
+  %284 = add i64 %277, 8
+  %285 = inttoptr i64 %284 to ptr
+  %286 = load i64, ptr %285, align 8
+  %287 = icmp eq i64 %286, 0
+  br i1 %287, label %288, label %538
+288:
+  store i64 0, ptr %13, align 8
+  call fastcc void @rename_object_3(ptr %13, i64 %1, i64 %2, i64 %257)
+  %289 = load i64, ptr %13, align 8
+  br label %538
 290:
-  %291 = phi i64 [ %289, %287 ], [ 2, %109 ], [ 0, %285 ]
-  %292 = icmp eq i64 %110, %291
-  br i1 %292, label %120, label %112
-293:
-  %294 = icmp samesign ult i64 %90, 7
-  br i1 %294, label %295, label %298
-295:
-  %296 = getelementptr inbounds nuw i64, ptr @1, i64 %90
-  %297 = load i64, ptr %296, align 8
-  br label %298
-298:
-  %299 = phi i64 [ %297, %295 ], [ -2, %118 ], [ 0, %293 ]
-  %300 = add nsw i64 %299, %119
-  br label %347
-301:
-  %302 = shl i64 %60, 32
-  %303 = ashr i64 %302, 33
-  br label %322
-304:
-  %305 = ashr i64 %60, 32
+  %291 = add i64 %87, 8
+  %292 = inttoptr i64 %291 to ptr
+  %293 = load i64, ptr %292, align 8
+  %294 = add i64 %1, 40
+  %295 = inttoptr i64 %294 to ptr
+  br label %458
+296:
+  %297 = add i64 %1, 48
+  %298 = inttoptr i64 %297 to ptr
+  %299 = load i64, ptr %298, align 8
+  %300 = lshr i32 %32, 1
+  %301 = icmp eq i32 %300, 0
+  br i1 %301, label %341, label %302
+302:
+  %303 = zext nneg i32 %300 to i64
+  %304 = add i64 %28, 8
+  %305 = and i64 %72, 3
   %306 = icmp eq i64 %305, 0
-  br i1 %306, label %307, label %322
-307:
-  %308 = load i64, ptr %6, align 8
-  %309 = add i64 %308, 200
-  %310 = inttoptr i64 %309 to ptr
-  %311 = load i64, ptr %310, align 8
-  %312 = lshr i64 %60, 8
-  %313 = xor i64 %312, -1
-  %314 = shl nsw i64 %313, 3
-  %315 = add i64 %311, %314
+  %307 = and i32 %71, 1
+  %308 = icmp ne i32 %307, 0
+  %309 = and i64 %72, 254
+  %310 = icmp samesign ult i64 %309, 6
+  %311 = select i1 %308, i1 true, i1 %310
+  %312 = insertelement <8 x i32> poison, i32 %71, i64 0
+  %313 = shufflevector <8 x i32> %312, <8 x i32> poison, <8 x i32> zeroinitializer
+  %314 = add nsw i64 %1, 36418048
+  %315 = add i64 %1, 40
   %316 = inttoptr i64 %315 to ptr
-  %317 = load i64, ptr %316, align 8
-  %318 = add nsw i64 %317, 40
-  %319 = inttoptr i64 %318 to ptr
-  %320 = load i32, ptr %319, align 4
-  %321 = sext i32 %320 to i64
-  br label %322
-322:
-  %323 = phi i64 [ %303, %301 ], [ %321, %307 ], [ %305, %304 ]
-  %324 = sub nsw i64 %141, %323
-  br label %347
+  br label %353
+317:
+  br i1 %39, label %318, label %320
+318:
+  %319 = icmp slt i64 %438, %354
+  br i1 %319, label %324, label %325
+320:
+  %321 = load i64, ptr %316, align 8
+  store i64 0, ptr %17, align 8
+  call fastcc void @compare_8(ptr %17, i64 %1, i64 %438, i64 %354)
+  %322 = load i64, ptr %17, align 8
+  store i64 %321, ptr %316, align 8
+  %323 = icmp sgt i64 %322, -1
+  br i1 %323, label %325, label %324
+324:
+  store i64 %299, ptr %298, align 8
+  br label %325
 325:
-  %326 = phi i64 [ 0, %266 ], [ %342, %341 ]
-  %327 = shl nsw i64 %326, 2
-  %328 = add nsw i64 %327, %267
-  %329 = add nsw i64 %327, %268
-  %330 = inttoptr i64 %328 to ptr
-  %331 = load <8 x i32>, ptr %330, align 4
-  %332 = inttoptr i64 %329 to ptr
-  %333 = load <8 x i32>, ptr %332, align 4
-  %334 = icmp ne <8 x i32> %331, %333
-  %335 = bitcast <8 x i1> %334 to i8
-  %336 = icmp eq i8 %335, 0
-  br i1 %336, label %341, label %337
-337:
-  %338 = tail call i8 @llvm.cttz.i8(i8 %335, i1 true)
-  %339 = zext nneg i8 %338 to i64
-  %340 = or disjoint i64 %326, %339
-  br label %344
+  %326 = phi i64 [ %438, %324 ], [ %354, %320 ], [ %354, %318 ]
+  %327 = icmp eq i64 %438, %326
+  br i1 %327, label %328, label %351
+328:
+  %329 = load i64, ptr %298, align 8
+  %330 = inttoptr i64 %329 to ptr
+  store i32 %362, ptr %330, align 4
+  %331 = add nsw i64 %329, 4
+  store i64 %331, ptr %298, align 8
+  br label %351
+332:
+  %333 = load i64, ptr %298, align 8
+  %334 = load i64, ptr %27, align 8
+  %335 = add nsw i64 %334, %28
+  %336 = inttoptr i64 %335 to ptr
+  %337 = load i32, ptr %336, align 4
+  %338 = lshr i32 %337, 1
+  %339 = zext nneg i32 %338 to i64
+  %340 = shl nuw nsw i64 %339, 2
+  br label %341
 341:
-  %342 = add nuw nsw i64 %326, 8
-  %343 = icmp samesign ult i64 %342, %253
-  br i1 %343, label %325, label %344
-344:
-  %345 = phi i64 [ %340, %337 ], [ %342, %341 ]
-  %346 = icmp slt i64 %345, %253
-  br i1 %346, label %271, label %269
+  %342 = phi i64 [ %340, %332 ], [ 0, %296 ]
+  %343 = phi i64 [ %333, %332 ], [ %299, %296 ]
+  %344 = phi i64 [ %326, %332 ], [ 0, %296 ]
+  %345 = sub nsw i64 %343, %299
+  %346 = icmp eq i64 %345, %342
+  br i1 %346, label %347, label %348
 347:
-  %348 = phi i64 [ %70, %65 ], [ %300, %298 ], [ %324, %322 ], [ %144, %143 ], [ %261, %259 ], [ %270, %269 ], [ 0, %57 ], [ 0, %275 ]
-  %349 = icmp sgt i64 %348, -1
-  br label %677
-350:
-  %351 = or disjoint i64 %42, %53
-  %352 = xor i64 %351, -7046029254386353131
-  %353 = zext i64 %352 to i128
-  %354 = mul nuw i128 %353, 15485907386658061761
-  %355 = lshr i128 %354, 64
-  %356 = xor i128 %355, %354
-  %357 = trunc i128 %356 to i64
-  %358 = and i64 %357, 262128
-  %359 = add nsw i64 %43, %358
-  %360 = add i64 %359, 8
+  store i64 %299, ptr %298, align 8
+  br label %440
+348:
+  store i64 0, ptr %19, align 8
+  call fastcc void @intern_6(ptr %19, i64 %1, i64 %299, i64 0)
+  %349 = load i64, ptr %19, align 8
+  %350 = shl i64 %349, 32
+  br label %440
+351:
+  %352 = icmp eq i64 %356, %303
+  br i1 %352, label %332, label %353
+353:
+  %354 = phi i64 [ 0, %302 ], [ %326, %351 ]
+  %355 = phi i64 [ 0, %302 ], [ %356, %351 ]
+  %356 = add nuw nsw i64 %355, 1
+  %357 = load i64, ptr %27, align 8
+  %358 = shl i64 %355, 2
+  %359 = add i64 %304, %358
+  %360 = add i64 %359, %357
   %361 = inttoptr i64 %360 to ptr
-  %362 = load i64, ptr %361, align 8
-  %363 = inttoptr i64 %359 to ptr
-  %364 = load i64, ptr %363, align 8
-  %365 = and i64 %362, 4294967295
-  %366 = icmp ne i64 %364, %351
-  %367 = icmp ne i64 %365, 82
-  %368 = or i1 %366, %367
-  %369 = lshr i64 %362, 32
-  %370 = icmp eq i64 %369, 0
-  %371 = or i1 %370, %368
-  br i1 %371, label %372, label %674
-372:
-  %373 = icmp eq i64 %3, %53
-  br i1 %373, label %667, label %374
-374:
-  %375 = phi i64 [ %595, %590 ], [ %53, %372 ]
-  %376 = phi i64 [ %598, %590 ], [ %3, %372 ]
-  %377 = and i64 %376, 1
-  %378 = and i64 %377, %375
-  %379 = icmp eq i64 %378, 0
-  br i1 %379, label %386, label %380
-380:
-  %381 = shl nuw i64 %375, 32
-  %382 = ashr i64 %381, 33
-  %383 = shl i64 %376, 32
-  %384 = ashr i64 %383, 33
-  %385 = sub nsw i64 %382, %384
-  br label %662
-386:
-  %387 = and i64 %375, 1
-  %388 = icmp ne i64 %387, 0
-  %389 = and i64 %375, 255
-  %390 = icmp eq i64 %389, 10
-  %391 = or i1 %388, %390
-  %392 = and i64 %375, 2
-  %393 = icmp eq i64 %392, 0
-  %394 = and i64 %375, 4
-  %395 = select i1 %393, i64 %394, i64 %389
-  %396 = select i1 %391, i64 1, i64 %395
-  %397 = icmp ne i64 %377, 0
-  %398 = and i64 %376, 255
-  %399 = icmp eq i64 %398, 10
-  %400 = or i1 %397, %399
-  %401 = and i64 %376, 2
-  %402 = icmp eq i64 %401, 0
-  %403 = and i64 %376, 4
-  %404 = select i1 %402, i64 %403, i64 %398
-  %405 = select i1 %400, i64 1, i64 %404
-  %406 = icmp ne i64 %396, %405
-  %407 = icmp eq i64 %396, 1
-  %408 = or i1 %407, %406
-  br i1 %408, label %409, label %457
+  %362 = load i32, ptr %361, align 4
+  %363 = zext i32 %362 to i64
+  %364 = add i64 %357, 376
+  %365 = inttoptr i64 %364 to ptr
+  %366 = load i64, ptr %365, align 8
+  %367 = icmp eq i64 %366, %363
+  br i1 %367, label %437, label %368
+368:
+  br i1 %306, label %391, label %369
+369:
+  br i1 %311, label %437, label %370
+370:
+  %371 = shl nuw nsw i64 %363, 1
+  %372 = add nsw i64 %371, %357
+  %373 = add i64 %372, 4
+  %374 = inttoptr i64 %373 to ptr
+  %375 = load i32, ptr %374, align 4
+  %376 = zext i32 %375 to i64
+  %377 = shl nuw nsw i64 %376, 1
+  %378 = add nsw i64 %377, %357
+  %379 = add nsw i64 %378, 8
+  %380 = inttoptr i64 %378 to ptr
+  %381 = load i32, ptr %380, align 4
+  %382 = lshr i32 %381, 1
+  %383 = zext nneg i32 %382 to i64
+  br label %413
+384:
+  %385 = add nsw i64 %372, 8
+  %386 = shl i64 %430, 2
+  %387 = add i64 %385, %386
+  %388 = inttoptr i64 %387 to ptr
+  %389 = load i32, ptr %388, align 4
+  %390 = zext i32 %389 to i64
+  br label %432
+391:
+  %392 = xor i64 %363, -2960836687051489901
+  %393 = zext i64 %392 to i128
+  %394 = mul nuw i128 %393, %75
+  %395 = lshr i128 %394, 64
+  %396 = xor i128 %395, %394
+  %397 = trunc i128 %396 to i64
+  %398 = add i64 %357, 464
+  %399 = inttoptr i64 %398 to ptr
+  %400 = load i64, ptr %399, align 8
+  %401 = add nsw i64 %400, -16
+  %402 = and i64 %401, %397
+  %403 = add nsw i64 %314, %402
+  %404 = inttoptr i64 %403 to ptr
+  %405 = load i64, ptr %404, align 8
+  %406 = shl nuw i64 %363, 32
+  %407 = or disjoint i64 %406, %72
+  %408 = icmp eq i64 %405, %407
+  br i1 %408, label %409, label %435
 409:
-  %410 = icmp eq i64 %396, %405
-  %411 = icmp eq i64 %396, 14
-  %412 = or i1 %411, %410
-  %413 = icmp eq i64 %405, 14
-  %414 = or i1 %413, %412
-  br i1 %414, label %418, label %415
-415:
-  %416 = load i64, ptr %40, align 8
-  %417 = or i64 %416, 1
-  store i64 %417, ptr %40, align 8
-  br label %418
-418:
-  br i1 %407, label %424, label %419
-419:
-  %420 = icmp samesign ult i64 %396, 7
-  br i1 %420, label %421, label %424
-421:
-  %422 = getelementptr inbounds nuw i64, ptr @0, i64 %396
-  %423 = load i64, ptr %422, align 8
-  br label %424
-424:
-  %425 = phi i64 [ %423, %421 ], [ 2, %418 ], [ 0, %419 ]
-  %426 = icmp eq i64 %405, 1
-  br i1 %426, label %605, label %600
-427:
-  br i1 %407, label %433, label %428
-428:
-  %429 = icmp samesign ult i64 %396, 7
-  br i1 %429, label %430, label %433
-430:
-  %431 = getelementptr inbounds nuw i64, ptr @0, i64 %396
-  %432 = load i64, ptr %431, align 8
-  br label %433
-433:
-  %434 = phi i64 [ %432, %430 ], [ 2, %427 ], [ 0, %428 ]
-  br i1 %426, label %613, label %608
+  %410 = add i64 %403, 8
+  %411 = inttoptr i64 %410 to ptr
+  %412 = load i64, ptr %411, align 8
+  br label %432
+413:
+  %414 = phi i64 [ 0, %370 ], [ %427, %426 ]
+  %415 = shl nsw i64 %414, 2
+  %416 = add nsw i64 %379, %415
+  %417 = inttoptr i64 %416 to ptr
+  %418 = load <8 x i32>, ptr %417, align 4
+  %419 = icmp eq <8 x i32> %418, %313
+  %420 = bitcast <8 x i1> %419 to i8
+  %421 = icmp eq i8 %420, 0
+  br i1 %421, label %426, label %422
+422:
+  %423 = tail call i8 @llvm.cttz.i8(i8 %420, i1 true)
+  %424 = zext nneg i8 %423 to i64
+  %425 = or disjoint i64 %414, %424
+  br label %429
+426:
+  %427 = add nuw nsw i64 %414, 8
+  %428 = icmp samesign ult i64 %427, %383
+  br i1 %428, label %413, label %429
+429:
+  %430 = phi i64 [ %425, %422 ], [ %427, %426 ]
+  %431 = icmp slt i64 %430, %383
+  br i1 %431, label %384, label %432
+432:
+  %433 = phi i64 [ %412, %409 ], [ %72, %429 ], [ %390, %384 ]
+  %434 = icmp eq i64 %433, 0
+  br i1 %434, label %435, label %437
 435:
-  br i1 %407, label %454, label %457
-436:
-  %437 = shl nuw i64 %375, 32
-  %438 = ashr i64 %437, 33
-  br label %455
-439:
-  %440 = load i64, ptr %6, align 8
-  %441 = add i64 %440, 200
-  %442 = inttoptr i64 %441 to ptr
-  %443 = load i64, ptr %442, align 8
-  %444 = lshr i64 %375, 8
-  %445 = xor i64 %444, -1
-  %446 = shl nsw i64 %445, 3
-  %447 = add i64 %443, %446
-  %448 = inttoptr i64 %447 to ptr
-  %449 = load i64, ptr %448, align 8
-  %450 = add nsw i64 %449, 40
-  %451 = inttoptr i64 %450 to ptr
-  %452 = load i32, ptr %451, align 4
-  %453 = sext i32 %452 to i64
-  br label %455
-454:
-  br i1 %388, label %436, label %439
-455:
-  %456 = phi i64 [ %438, %436 ], [ %453, %439 ]
-  br i1 %397, label %616, label %619
-457:
-  br i1 %393, label %460, label %458
+  store i64 0, ptr %18, align 8
+  call fastcc void @rename_object_3(ptr %18, i64 %1, i64 %72, i64 %363)
+  %436 = load i64, ptr %18, align 8
+  br label %437
+437:
+  %438 = phi i64 [ %72, %353 ], [ %433, %432 ], [ %436, %435 ], [ %72, %369 ]
+  %439 = icmp eq i64 %355, 0
+  br i1 %439, label %324, label %317
+440:
+  %441 = phi i64 [ %350, %348 ], [ %90, %347 ]
+  %442 = add i64 %1, 40
+  %443 = inttoptr i64 %442 to ptr
+  %444 = load i64, ptr %443, align 8
+  %445 = icmp eq i64 %444, 0
+  br i1 %445, label %446, label %545
+446:
+  %447 = or i64 %441, %344
+  %448 = load i64, ptr %27, align 8
+  %449 = add i64 %448, 472
+  %450 = inttoptr i64 %449 to ptr
+  %451 = load i64, ptr %450, align 8
+  %452 = add nsw i64 %451, -16
+  %453 = and i64 %452, %80
+  %454 = add nsw i64 %453, %84
+  %455 = inttoptr i64 %454 to ptr
+  store i64 %91, ptr %455, align 8
+  %456 = add i64 %454, 8
+  %457 = inttoptr i64 %456 to ptr
+  store i64 %447, ptr %457, align 8
+  br label %458
 458:
-  %459 = sub nsw i64 %375, %376
-  br label %662
-460:
-  %461 = icmp eq i64 %396, 4
-  %462 = load i64, ptr %6, align 8
-  %463 = shl nuw nsw i64 %375, 1
-  br i1 %461, label %466, label %464
-464:
-  %465 = shl nsw i64 %376, 1
-  br label %560
-466:
-  %467 = add i64 %462, 4
-  %468 = add i64 %467, %463
-  %469 = inttoptr i64 %468 to ptr
-  %470 = load i32, ptr %469, align 4
-  %471 = shl nsw i64 %376, 1
-  %472 = add i64 %467, %471
+  %459 = phi ptr [ %443, %446 ], [ %295, %290 ]
+  %460 = phi i64 [ %447, %446 ], [ %293, %290 ]
+  %461 = load i64, ptr %459, align 8
+  %462 = icmp eq i64 %461, 0
+  br i1 %462, label %463, label %545
+463:
+  %464 = load i64, ptr %27, align 8
+  %465 = shl i64 %460, 1
+  %466 = and i64 %465, 8589934590
+  %467 = add i64 %1, 48
+  %468 = inttoptr i64 %467 to ptr
+  %469 = load i64, ptr %468, align 8
+  %470 = lshr i64 %460, 31
+  %471 = and i64 %470, 8589934590
+  %472 = add nsw i64 %464, %471
   %473 = inttoptr i64 %472 to ptr
   %474 = load i32, ptr %473, align 4
-  %475 = icmp eq i32 %470, %474
-  br i1 %475, label %560, label %476
-476:
-  %477 = add nsw i64 %462, %463
-  %478 = add i64 %477, 4
-  %479 = inttoptr i64 %478 to ptr
-  %480 = load i32, ptr %479, align 4
-  %481 = zext i32 %480 to i64
-  %482 = shl nuw nsw i64 %481, 1
-  %483 = add nsw i64 %482, %462
-  %484 = add i64 %483, 4
-  %485 = inttoptr i64 %484 to ptr
-  %486 = load i32, ptr %485, align 4
-  %487 = add nsw i64 %462, %471
-  %488 = add i64 %487, 4
-  %489 = inttoptr i64 %488 to ptr
-  %490 = load i32, ptr %489, align 4
-  %491 = zext i32 %490 to i64
-  %492 = shl nuw nsw i64 %491, 1
-  %493 = add nsw i64 %492, %462
-  %494 = add i64 %493, 4
-  %495 = inttoptr i64 %494 to ptr
-  %496 = load i32, ptr %495, align 4
-  %497 = icmp eq i32 %496, 6
-  %498 = icmp eq i32 %486, 6
-  %499 = and i1 %498, %497
-  br i1 %499, label %560, label %500
-500:
-  %501 = inttoptr i64 %493 to ptr
-  %502 = load i32, ptr %501, align 4
-  %503 = icmp ult i32 %502, 2
-  br i1 %503, label %528, label %504
-504:
-  %505 = and i64 %375, 5
-  %506 = icmp eq i64 %505, 4
-  br i1 %506, label %507, label %521
-507:
-  %508 = inttoptr i64 %477 to ptr
-  %509 = load i32, ptr %508, align 4
-  %510 = and i32 %509, 1
-  %511 = icmp eq i32 %510, 0
-  br i1 %511, label %521, label %512
-512:
-  %513 = xor i32 %509, %502
-  %514 = icmp ult i32 %513, 2
-  br i1 %514, label %515, label %528
-515:
-  %516 = add nsw i64 %493, 8
-  %517 = inttoptr i64 %516 to ptr
-  %518 = load i32, ptr %517, align 4
-  %519 = and i32 %518, 1
-  %520 = icmp eq i32 %519, 0
-  br i1 %520, label %556, label %528
-521:
-  %522 = add nsw i64 %483, 8
-  %523 = inttoptr i64 %522 to ptr
-  %524 = load i32, ptr %523, align 4
-  %525 = and i32 %524, 255
-  %526 = icmp ne i32 %525, 6
-  %527 = or i1 %497, %526
-  br i1 %527, label %528, label %556
-528:
-  %529 = inttoptr i64 %483 to ptr
+  %475 = lshr i32 %474, 1
+  %476 = zext nneg i32 %475 to i64
+  %477 = add nsw i64 %472, 8
+  %478 = add nuw nsw i64 %476, 7
+  %479 = lshr i64 %478, 3
+  %480 = icmp eq i64 %479, 0
+  br i1 %480, label %481, label %496
+481:
+  %482 = shl nuw nsw i64 %476, 2
+  %483 = add nsw i64 %482, %469
+  store i64 %483, ptr %468, align 8
+  %484 = load i64, ptr %27, align 8
+  %485 = add nsw i64 %484, %45
+  %486 = inttoptr i64 %485 to ptr
+  %487 = load i32, ptr %486, align 4
+  %488 = lshr i32 %487, 1
+  %489 = icmp eq i32 %488, 0
+  br i1 %489, label %252, label %490
+490:
+  %491 = zext nneg i32 %488 to i64
+  %492 = add nuw nsw i64 %466, 8
+  %493 = add i64 %492, %464
+  %494 = add i64 %45, 8
+  %495 = add nsw i64 %1, 36418048
+  br label %508
+496:
+  %497 = phi i64 [ %499, %496 ], [ %479, %463 ]
+  %498 = phi i64 [ %500, %496 ], [ 0, %463 ]
+  %499 = add nsw i64 %497, -1
+  %500 = add nuw nsw i64 %498, 8
+  %501 = shl nsw i64 %498, 2
+  %502 = add nsw i64 %477, %501
+  %503 = add nsw i64 %501, %469
+  %504 = inttoptr i64 %502 to ptr
+  %505 = load <8 x i32>, ptr %504, align 4
+  %506 = inttoptr i64 %503 to ptr
+  store <8 x i32> %505, ptr %506, align 4
+  %507 = icmp samesign ugt i64 %497, 1
+  br i1 %507, label %496, label %481
+508:
+  %509 = phi i64 [ %476, %490 ], [ %94, %93 ]
+  %510 = phi i64 [ 0, %490 ], [ %511, %93 ]
+  %511 = add nuw nsw i64 %510, 1
+  %512 = shl i64 %510, 2
+  %513 = icmp eq i64 %509, 1
+  br i1 %513, label %249, label %96
+514:
+  %515 = phi i64 [ 0, %98 ], [ %247, %239 ]
+  %516 = phi i64 [ 0, %98 ], [ %240, %239 ]
+  %517 = phi i64 [ 0, %98 ], [ %518, %239 ]
+  %518 = add nuw nsw i64 %517, 1
+  %519 = shl i64 %517, 2
+  %520 = add i64 %519, %469
+  %521 = inttoptr i64 %520 to ptr
+  %522 = load i32, ptr %521, align 4
+  %523 = zext i32 %522 to i64
+  %524 = load i32, ptr %100, align 4
+  %525 = load i64, ptr %27, align 8
+  %526 = shl nuw nsw i64 %523, 1
+  %527 = add nsw i64 %525, %526
+  %528 = add nsw i64 %527, 8
+  %529 = inttoptr i64 %527 to ptr
   %530 = load i32, ptr %529, align 4
-  %531 = icmp ult i32 %530, 2
-  br i1 %531, label %560, label %532
-532:
-  %533 = and i64 %376, 7
-  %534 = icmp eq i64 %533, 4
-  br i1 %534, label %535, label %549
+  %531 = lshr i32 %530, 1
+  %532 = zext nneg i32 %531 to i64
+  %533 = insertelement <8 x i32> poison, i32 %524, i64 0
+  %534 = shufflevector <8 x i32> %533, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %133
 535:
-  %536 = inttoptr i64 %487 to ptr
-  %537 = load i32, ptr %536, align 4
-  %538 = and i32 %537, 1
-  %539 = icmp eq i32 %538, 0
-  br i1 %539, label %549, label %540
-540:
-  %541 = xor i32 %537, %530
-  %542 = icmp ult i32 %541, 2
-  br i1 %542, label %543, label %560
-543:
-  %544 = add nsw i64 %483, 8
-  %545 = inttoptr i64 %544 to ptr
-  %546 = load i32, ptr %545, align 4
-  %547 = and i32 %546, 1
-  %548 = icmp eq i32 %547, 0
-  br i1 %548, label %556, label %560
-549:
-  %550 = add nsw i64 %493, 8
-  %551 = inttoptr i64 %550 to ptr
-  %552 = load i32, ptr %551, align 4
-  %553 = and i32 %552, 255
-  %554 = icmp ne i32 %553, 6
-  %555 = or i1 %498, %554
-  br i1 %555, label %560, label %556
-556:
-  %557 = load i64, ptr %40, align 8
-  %558 = or i64 %557, 1
-  store i64 %558, ptr %40, align 8
-  %559 = load i64, ptr %6, align 8
-  br label %560
-560:
-  %561 = phi i64 [ %465, %464 ], [ %471, %549 ], [ %471, %528 ], [ %471, %540 ], [ %471, %476 ], [ %471, %543 ], [ %471, %556 ], [ %471, %466 ]
-  %562 = phi i64 [ %462, %464 ], [ %462, %549 ], [ %462, %528 ], [ %462, %540 ], [ %462, %476 ], [ %462, %543 ], [ %559, %556 ], [ %462, %466 ]
-  %563 = phi i1 [ false, %464 ], [ true, %549 ], [ true, %528 ], [ true, %540 ], [ true, %476 ], [ true, %543 ], [ true, %556 ], [ false, %466 ]
-  %564 = add nsw i64 %562, %463
-  %565 = inttoptr i64 %564 to ptr
-  %566 = load i32, ptr %565, align 4
-  %567 = lshr i32 %566, 1
-  %568 = zext nneg i32 %567 to i64
-  %569 = add nsw i64 %562, %561
-  %570 = inttoptr i64 %569 to ptr
-  %571 = load i32, ptr %570, align 4
-  %572 = lshr i32 %571, 1
-  %573 = icmp eq i32 %567, %572
-  br i1 %573, label %577, label %574
-574:
-  %575 = zext nneg i32 %572 to i64
-  %576 = sub nsw i64 %568, %575
-  br label %662
-577:
-  br i1 %563, label %578, label %581
-578:
-  %579 = add i64 %564, 4
-  %580 = add i64 %569, 4
-  br label %590
-581:
-  %582 = add nsw i64 %564, 8
-  %583 = add nsw i64 %569, 8
-  br label %640
-584:
-  %585 = sub nsw i64 %375, %376
-  br label %662
-586:
-  %587 = shl i64 %660, 2
-  %588 = add i64 %587, %582
-  %589 = add i64 %587, %583
-  br label %590
-590:
-  %591 = phi i64 [ %580, %578 ], [ %589, %586 ]
-  %592 = phi i64 [ %579, %578 ], [ %588, %586 ]
-  %593 = inttoptr i64 %592 to ptr
-  %594 = load i32, ptr %593, align 4
-  %595 = zext i32 %594 to i64
-  %596 = inttoptr i64 %591 to ptr
-  %597 = load i32, ptr %596, align 4
-  %598 = zext i32 %597 to i64
-  %599 = icmp eq i32 %594, %597
-  br i1 %599, label %667, label %374
-600:
-  %601 = icmp samesign ult i64 %405, 7
-  br i1 %601, label %602, label %605
-602:
-  %603 = getelementptr inbounds nuw i64, ptr @0, i64 %405
-  %604 = load i64, ptr %603, align 8
-  br label %605
-605:
-  %606 = phi i64 [ %604, %602 ], [ 2, %424 ], [ 0, %600 ]
-  %607 = icmp eq i64 %425, %606
-  br i1 %607, label %435, label %427
-608:
-  %609 = icmp samesign ult i64 %405, 7
-  br i1 %609, label %610, label %613
-610:
-  %611 = getelementptr inbounds nuw i64, ptr @1, i64 %405
-  %612 = load i64, ptr %611, align 8
-  br label %613
-613:
-  %614 = phi i64 [ %612, %610 ], [ -2, %433 ], [ 0, %608 ]
-  %615 = add nsw i64 %614, %434
-  br label %662
-616:
-  %617 = shl i64 %376, 32
-  %618 = ashr i64 %617, 33
-  br label %637
-619:
-  %620 = ashr i64 %376, 32
-  %621 = icmp eq i64 %620, 0
-  br i1 %621, label %622, label %637
+  %536 = phi i64 [ %128, %113 ], [ %227, %226 ], [ %230, %229 ], [ %128, %155 ]
+  %537 = icmp eq i64 %517, 0
+  br i1 %537, label %238, label %231
+538:
+  %539 = phi i64 [ %2, %252 ], [ %286, %283 ], [ %289, %288 ]
+  %540 = shl nsw i64 %254, 2
+  %541 = add nsw i64 %540, %469
+  store i64 %541, ptr %468, align 8
+  store i64 0, ptr %20, align 8
+  call fastcc void @intern_6(ptr %20, i64 %1, i64 %469, i64 0)
+  %542 = load i64, ptr %20, align 8
+  %543 = shl i64 %542, 32
+  %544 = or i64 %543, %539
+  br label %545
+545:
+  %546 = phi i64 [ %544, %538 ], [ 0, %458 ], [ 0, %440 ]
+  br label %1248
+547:
+  %548 = icmp eq i64 %42, 0
+  %549 = or i64 %4, %42
+  %550 = or i64 %549, %38
+  %551 = icmp eq i64 %550, 0
+  br i1 %551, label %552, label %1078
+552:
+  %553 = shl nsw i64 %2, 1
+  %554 = add nsw i64 %29, %553
+  %555 = add nsw i64 %554, 8
+  %556 = inttoptr i64 %554 to ptr
+  %557 = load i32, ptr %556, align 4
+  %558 = lshr i32 %557, 1
+  %559 = zext nneg i32 %558 to i64
+  %560 = add i64 %1, 48
+  %561 = inttoptr i64 %560 to ptr
+  %562 = load i64, ptr %561, align 8
+  %563 = lshr i32 %32, 1
+  %564 = icmp eq i32 %563, 0
+  br i1 %564, label %659, label %565
+565:
+  %566 = zext nneg i32 %563 to i64
+  %567 = add i64 %28, 8
+  %568 = icmp eq i32 %558, 0
+  %569 = add nsw i64 %1, 36418048
+  br label %826
+570:
+  %571 = and i64 %850, 3
+  %572 = icmp eq i64 %571, 0
+  br i1 %572, label %601, label %573
+573:
+  %574 = and i32 %849, 1
+  %575 = icmp ne i32 %574, 0
+  %576 = and i64 %850, 254
+  %577 = icmp samesign ult i64 %576, 6
+  %578 = select i1 %575, i1 true, i1 %577
+  br i1 %578, label %856, label %579
+579:
+  %580 = add nsw i64 %851, %838
+  %581 = add i64 %580, 4
+  %582 = inttoptr i64 %581 to ptr
+  %583 = load i32, ptr %582, align 4
+  %584 = zext i32 %583 to i64
+  %585 = shl nuw nsw i64 %584, 1
+  %586 = add nsw i64 %585, %851
+  %587 = add nsw i64 %586, 8
+  %588 = inttoptr i64 %586 to ptr
+  %589 = load i32, ptr %588, align 4
+  %590 = lshr i32 %589, 1
+  %591 = zext nneg i32 %590 to i64
+  %592 = insertelement <8 x i32> poison, i32 %849, i64 0
+  %593 = shufflevector <8 x i32> %592, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %622
+594:
+  %595 = add nsw i64 %580, 8
+  %596 = shl i64 %639, 2
+  %597 = add i64 %595, %596
+  %598 = inttoptr i64 %597 to ptr
+  %599 = load i32, ptr %598, align 4
+  %600 = zext i32 %599 to i64
+  br label %641
+601:
+  %602 = xor i64 %850, -7046029254386353131
+  %603 = zext i64 %602 to i128
+  %604 = mul nuw i128 %603, %840
+  %605 = lshr i128 %604, 64
+  %606 = xor i128 %605, %604
+  %607 = trunc i128 %606 to i64
+  %608 = add i64 %851, 464
+  %609 = inttoptr i64 %608 to ptr
+  %610 = load i64, ptr %609, align 8
+  %611 = add nsw i64 %610, -16
+  %612 = and i64 %611, %607
+  %613 = add nsw i64 %569, %612
+  %614 = inttoptr i64 %613 to ptr
+  %615 = load i64, ptr %614, align 8
+  %616 = or disjoint i64 %841, %850
+  %617 = icmp eq i64 %615, %616
+  br i1 %617, label %618, label %644
+618:
+  %619 = add i64 %613, 8
+  %620 = inttoptr i64 %619 to ptr
+  %621 = load i64, ptr %620, align 8
+  br label %641
 622:
-  %623 = load i64, ptr %6, align 8
-  %624 = add i64 %623, 200
-  %625 = inttoptr i64 %624 to ptr
-  %626 = load i64, ptr %625, align 8
-  %627 = lshr i64 %376, 8
-  %628 = xor i64 %627, -1
-  %629 = shl nsw i64 %628, 3
-  %630 = add i64 %626, %629
-  %631 = inttoptr i64 %630 to ptr
-  %632 = load i64, ptr %631, align 8
-  %633 = add nsw i64 %632, 40
-  %634 = inttoptr i64 %633 to ptr
-  %635 = load i32, ptr %634, align 4
-  %636 = sext i32 %635 to i64
-  br label %637
-637:
-  %638 = phi i64 [ %618, %616 ], [ %636, %622 ], [ %620, %619 ]
-  %639 = sub nsw i64 %456, %638
-  br label %662
-640:
-  %641 = phi i64 [ 0, %581 ], [ %657, %656 ]
-  %642 = shl nsw i64 %641, 2
-  %643 = add nsw i64 %642, %582
-  %644 = add nsw i64 %642, %583
-  %645 = inttoptr i64 %643 to ptr
-  %646 = load <8 x i32>, ptr %645, align 4
-  %647 = inttoptr i64 %644 to ptr
-  %648 = load <8 x i32>, ptr %647, align 4
-  %649 = icmp ne <8 x i32> %646, %648
-  %650 = bitcast <8 x i1> %649 to i8
-  %651 = icmp eq i8 %650, 0
-  br i1 %651, label %656, label %652
+  %623 = phi i64 [ 0, %579 ], [ %636, %635 ]
+  %624 = shl nsw i64 %623, 2
+  %625 = add nsw i64 %587, %624
+  %626 = inttoptr i64 %625 to ptr
+  %627 = load <8 x i32>, ptr %626, align 4
+  %628 = icmp eq <8 x i32> %627, %593
+  %629 = bitcast <8 x i1> %628 to i8
+  %630 = icmp eq i8 %629, 0
+  br i1 %630, label %635, label %631
+631:
+  %632 = tail call i8 @llvm.cttz.i8(i8 %629, i1 true)
+  %633 = zext nneg i8 %632 to i64
+  %634 = or disjoint i64 %623, %633
+  br label %638
+635:
+  %636 = add nuw nsw i64 %623, 8
+  %637 = icmp samesign ult i64 %636, %591
+  br i1 %637, label %622, label %638
+638:
+  %639 = phi i64 [ %634, %631 ], [ %636, %635 ]
+  %640 = icmp slt i64 %639, %591
+  br i1 %640, label %594, label %641
+641:
+  %642 = phi i64 [ %621, %618 ], [ %850, %638 ], [ %600, %594 ]
+  %643 = icmp eq i64 %642, 0
+  br i1 %643, label %644, label %856
+644:
+  store i64 0, ptr %10, align 8
+  call fastcc void @rename_object_3(ptr %10, i64 %1, i64 %850, i64 %836)
+  %645 = load i64, ptr %10, align 8
+  br label %856
+646:
+  %647 = phi i64 [ 0, %826 ], [ %866, %856 ]
+  %648 = icmp eq i64 %828, 0
+  %649 = icmp slt i64 %647, %827
+  %650 = select i1 %648, i1 true, i1 %649
+  br i1 %650, label %651, label %652
+651:
+  store i64 %562, ptr %561, align 8
+  br label %652
 652:
-  %653 = tail call i8 @llvm.cttz.i8(i8 %650, i1 true)
-  %654 = zext nneg i8 %653 to i64
-  %655 = or disjoint i64 %641, %654
-  br label %659
-656:
-  %657 = add nuw nsw i64 %641, 8
-  %658 = icmp samesign ult i64 %657, %568
-  br i1 %658, label %640, label %659
+  %653 = phi i64 [ %647, %651 ], [ %827, %646 ]
+  %654 = icmp eq i64 %647, %653
+  br i1 %654, label %655, label %824
+655:
+  %656 = load i64, ptr %561, align 8
+  %657 = inttoptr i64 %656 to ptr
+  store i32 %835, ptr %657, align 4
+  %658 = add nsw i64 %656, 4
+  store i64 %658, ptr %561, align 8
+  br label %824
 659:
-  %660 = phi i64 [ %655, %652 ], [ %657, %656 ]
-  %661 = icmp slt i64 %660, %568
-  br i1 %661, label %586, label %584
-662:
-  %663 = phi i64 [ %385, %380 ], [ %615, %613 ], [ %639, %637 ], [ %459, %458 ], [ %576, %574 ], [ %585, %584 ]
-  %664 = freeze i64 %663
-  %665 = icmp slt i64 %664, 0
-  %666 = select i1 %665, i64 258, i64 2
-  br label %667
-667:
-  %668 = phi i64 [ %666, %662 ], [ 2, %372 ], [ 2, %590 ]
-  %669 = load i64, ptr %40, align 8
-  %670 = icmp eq i64 %669, 0
-  br i1 %670, label %671, label %674
-671:
-  store i64 %351, ptr %363, align 8
-  %672 = shl nuw nsw i64 %668, 32
-  %673 = or disjoint i64 %672, 82
-  store i64 %673, ptr %361, align 8
-  br label %674
-674:
-  %675 = phi i64 [ %369, %350 ], [ %668, %671 ], [ %668, %667 ]
-  %676 = icmp ne i64 %675, 258
-  br label %677
+  store i64 0, ptr %11, align 8
+  call fastcc void @intern_6(ptr %11, i64 %1, i64 %562, i64 0)
+  %660 = load i64, ptr %11, align 8
+  %661 = add i64 %1, 40
+  %662 = inttoptr i64 %661 to ptr
+  %663 = load i64, ptr %662, align 8
+  %664 = icmp eq i64 %663, 0
+  br i1 %664, label %665, label %1076
+665:
+  %666 = shl nsw i64 %660, 1
+  %667 = load i64, ptr %27, align 8
+  %668 = add i64 %666, 8
+  %669 = add i64 %667, %668
+  %670 = inttoptr i64 %669 to ptr
+  %671 = load i32, ptr %670, align 4
+  %672 = zext i32 %671 to i64
+  %673 = add i64 %667, 376
+  %674 = inttoptr i64 %673 to ptr
+  %675 = load i64, ptr %674, align 8
+  %676 = icmp eq i64 %675, %672
+  br i1 %676, label %951, label %868
 677:
-  %678 = phi i1 [ %676, %674 ], [ %349, %347 ]
-  %679 = add nsw i64 %48, 1
-  %680 = select i1 %678, i64 %48, i64 %45
-  %681 = select i1 %678, i64 %46, i64 %679
-  %682 = icmp slt i64 %681, %680
-  br i1 %682, label %44, label %683
-683:
-  store i64 %41, ptr %40, align 8
-  %684 = icmp slt i64 %681, %14
-  br i1 %684, label %685, label %692
-685:
-  %686 = shl i64 %681, 2
-  %687 = add i64 %686, %10
-  %688 = inttoptr i64 %687 to ptr
-  %689 = load i32, ptr %688, align 4
-  %690 = zext i32 %689 to i64
-  %691 = icmp eq i64 %3, %690
-  br i1 %691, label %36, label %692
-692:
-  br label %36
-693:
-  %694 = phi i64 [ %32, %29 ], [ %34, %33 ]
-  %695 = icmp slt i64 %694, %14
-  %696 = select i1 %695, i64 %694, i64 -1
-  br label %36
+  %678 = icmp eq i64 %967, %961
+  br i1 %678, label %1073, label %966
+679:
+  %680 = icmp eq i64 %974, %559
+  br i1 %680, label %677, label %972
+681:
+  %682 = load i64, ptr %561, align 8
+  %683 = load i64, ptr %27, align 8
+  %684 = add nsw i64 %683, %666
+  %685 = inttoptr i64 %684 to ptr
+  %686 = load i32, ptr %685, align 4
+  %687 = lshr i32 %686, 1
+  %688 = icmp eq i32 %687, 0
+  br i1 %688, label %720, label %689
+689:
+  %690 = zext nneg i32 %687 to i64
+  %691 = and i64 %2, 3
+  %692 = icmp eq i64 %691, 0
+  %693 = and i64 %2, 1
+  %694 = icmp ne i64 %693, 0
+  %695 = and i64 %2, 254
+  %696 = icmp samesign ult i64 %695, 6
+  %697 = select i1 %694, i1 true, i1 %696
+  %698 = trunc i64 %2 to i32
+  %699 = insertelement <8 x i32> poison, i32 %698, i64 0
+  %700 = shufflevector <8 x i32> %699, <8 x i32> poison, <8 x i32> zeroinitializer
+  %701 = xor i64 %2, -7046029254386353131
+  %702 = zext i64 %701 to i128
+  br label %731
+703:
+  store i64 %682, ptr %561, align 8
+  br label %704
+704:
+  %705 = phi i64 [ %816, %703 ], [ %732, %815 ]
+  %706 = icmp eq i64 %816, %705
+  br i1 %706, label %707, label %729
+707:
+  %708 = load i64, ptr %561, align 8
+  %709 = inttoptr i64 %708 to ptr
+  store i32 %740, ptr %709, align 4
+  %710 = add nsw i64 %708, 4
+  store i64 %710, ptr %561, align 8
+  br label %729
+711:
+  %712 = load i64, ptr %561, align 8
+  %713 = load i64, ptr %27, align 8
+  %714 = add nsw i64 %713, %666
+  %715 = inttoptr i64 %714 to ptr
+  %716 = load i32, ptr %715, align 4
+  %717 = lshr i32 %716, 1
+  %718 = zext nneg i32 %717 to i64
+  %719 = shl nuw nsw i64 %718, 2
+  br label %720
+720:
+  %721 = phi i64 [ %719, %711 ], [ 0, %681 ]
+  %722 = phi i64 [ %712, %711 ], [ %682, %681 ]
+  %723 = phi i64 [ %705, %711 ], [ 0, %681 ]
+  %724 = sub nsw i64 %722, %682
+  %725 = icmp eq i64 %724, %721
+  br i1 %725, label %726, label %727
+726:
+  store i64 %682, ptr %561, align 8
+  br label %820
+727:
+  store i64 0, ptr %7, align 8
+  call fastcc void @intern_6(ptr %7, i64 %1, i64 %682, i64 0)
+  %728 = load i64, ptr %7, align 8
+  br label %820
+729:
+  %730 = icmp eq i64 %734, %690
+  br i1 %730, label %711, label %731
+731:
+  %732 = phi i64 [ 0, %689 ], [ %705, %729 ]
+  %733 = phi i64 [ 0, %689 ], [ %734, %729 ]
+  %734 = add nuw nsw i64 %733, 1
+  %735 = load i64, ptr %27, align 8
+  %736 = shl i64 %733, 2
+  %737 = add i64 %736, %668
+  %738 = add i64 %737, %735
+  %739 = inttoptr i64 %738 to ptr
+  %740 = load i32, ptr %739, align 4
+  %741 = zext i32 %740 to i64
+  %742 = add i64 %735, 376
+  %743 = inttoptr i64 %742 to ptr
+  %744 = load i64, ptr %743, align 8
+  %745 = icmp eq i64 %744, %741
+  br i1 %745, label %815, label %746
+746:
+  br i1 %692, label %769, label %747
+747:
+  br i1 %697, label %815, label %748
+748:
+  %749 = shl nuw nsw i64 %741, 1
+  %750 = add nsw i64 %749, %735
+  %751 = add i64 %750, 4
+  %752 = inttoptr i64 %751 to ptr
+  %753 = load i32, ptr %752, align 4
+  %754 = zext i32 %753 to i64
+  %755 = shl nuw nsw i64 %754, 1
+  %756 = add nsw i64 %755, %735
+  %757 = add nsw i64 %756, 8
+  %758 = inttoptr i64 %756 to ptr
+  %759 = load i32, ptr %758, align 4
+  %760 = lshr i32 %759, 1
+  %761 = zext nneg i32 %760 to i64
+  br label %791
+762:
+  %763 = add nsw i64 %750, 8
+  %764 = shl i64 %808, 2
+  %765 = add i64 %763, %764
+  %766 = inttoptr i64 %765 to ptr
+  %767 = load i32, ptr %766, align 4
+  %768 = zext i32 %767 to i64
+  br label %810
+769:
+  %770 = xor i64 %741, -2960836687051489901
+  %771 = zext i64 %770 to i128
+  %772 = mul nuw i128 %771, %702
+  %773 = lshr i128 %772, 64
+  %774 = xor i128 %773, %772
+  %775 = trunc i128 %774 to i64
+  %776 = add i64 %735, 464
+  %777 = inttoptr i64 %776 to ptr
+  %778 = load i64, ptr %777, align 8
+  %779 = add nsw i64 %778, -16
+  %780 = and i64 %779, %775
+  %781 = add nsw i64 %780, %965
+  %782 = inttoptr i64 %781 to ptr
+  %783 = load i64, ptr %782, align 8
+  %784 = shl nuw i64 %741, 32
+  %785 = or i64 %784, %2
+  %786 = icmp eq i64 %783, %785
+  br i1 %786, label %787, label %813
+787:
+  %788 = add i64 %781, 8
+  %789 = inttoptr i64 %788 to ptr
+  %790 = load i64, ptr %789, align 8
+  br label %810
+791:
+  %792 = phi i64 [ 0, %748 ], [ %805, %804 ]
+  %793 = shl nsw i64 %792, 2
+  %794 = add nsw i64 %757, %793
+  %795 = inttoptr i64 %794 to ptr
+  %796 = load <8 x i32>, ptr %795, align 4
+  %797 = icmp eq <8 x i32> %796, %700
+  %798 = bitcast <8 x i1> %797 to i8
+  %799 = icmp eq i8 %798, 0
+  br i1 %799, label %804, label %800
+800:
+  %801 = tail call i8 @llvm.cttz.i8(i8 %798, i1 true)
+  %802 = zext nneg i8 %801 to i64
+  %803 = or disjoint i64 %792, %802
+  br label %807
+804:
+  %805 = add nuw nsw i64 %792, 8
+  %806 = icmp samesign ult i64 %805, %761
+  br i1 %806, label %791, label %807
+807:
+  %808 = phi i64 [ %803, %800 ], [ %805, %804 ]
+  %809 = icmp slt i64 %808, %761
+  br i1 %809, label %762, label %810
+810:
+  %811 = phi i64 [ %790, %787 ], [ %2, %807 ], [ %768, %762 ]
+  %812 = icmp eq i64 %811, 0
+  br i1 %812, label %813, label %815
+813:
+  store i64 0, ptr %6, align 8
+  call fastcc void @rename_object_3(ptr %6, i64 %1, i64 %2, i64 %741)
+  %814 = load i64, ptr %6, align 8
+  br label %815
+815:
+  %816 = phi i64 [ %2, %731 ], [ %811, %810 ], [ %814, %813 ], [ %2, %747 ]
+  %817 = icmp eq i64 %733, 0
+  %818 = icmp slt i64 %816, %732
+  %819 = select i1 %817, i1 true, i1 %818
+  br i1 %819, label %703, label %704
+820:
+  %821 = phi i64 [ %728, %727 ], [ %660, %726 ]
+  %822 = shl i64 %821, 32
+  %823 = or i64 %822, %723
+  br label %1076
+824:
+  %825 = icmp eq i64 %829, %566
+  br i1 %825, label %659, label %826
+826:
+  %827 = phi i64 [ 0, %565 ], [ %653, %824 ]
+  %828 = phi i64 [ 0, %565 ], [ %829, %824 ]
+  %829 = add nuw nsw i64 %828, 1
+  %830 = load i64, ptr %27, align 8
+  %831 = shl i64 %828, 2
+  %832 = add i64 %567, %831
+  %833 = add i64 %832, %830
+  %834 = inttoptr i64 %833 to ptr
+  %835 = load i32, ptr %834, align 4
+  %836 = zext i32 %835 to i64
+  br i1 %568, label %646, label %837
+837:
+  %838 = shl nuw nsw i64 %836, 1
+  %839 = xor i64 %836, -2960836687051489901
+  %840 = zext i64 %839 to i128
+  %841 = shl nuw i64 %836, 32
+  br label %842
+842:
+  %843 = phi i64 [ 0, %837 ], [ %866, %856 ]
+  %844 = phi i64 [ 0, %837 ], [ %845, %856 ]
+  %845 = add nuw nsw i64 %844, 1
+  %846 = shl i64 %844, 2
+  %847 = add i64 %846, %555
+  %848 = inttoptr i64 %847 to ptr
+  %849 = load i32, ptr %848, align 4
+  %850 = zext i32 %849 to i64
+  %851 = load i64, ptr %27, align 8
+  %852 = add i64 %851, 376
+  %853 = inttoptr i64 %852 to ptr
+  %854 = load i64, ptr %853, align 8
+  %855 = icmp eq i64 %854, %836
+  br i1 %855, label %856, label %570
+856:
+  %857 = phi i64 [ %850, %842 ], [ %642, %641 ], [ %645, %644 ], [ %850, %573 ]
+  %858 = lshr i64 %857, 32
+  %859 = xor i64 %858, %857
+  %860 = mul i64 %859, -2960836687051489901
+  %861 = lshr i64 %860, 32
+  %862 = xor i64 %861, %860
+  %863 = mul i64 %862, -2960836687051489901
+  %864 = lshr i64 %863, 32
+  %865 = xor i64 %864, %863
+  %866 = add nsw i64 %865, %843
+  %867 = icmp eq i64 %845, %559
+  br i1 %867, label %646, label %842
+868:
+  %869 = and i64 %2, 3
+  %870 = icmp eq i64 %869, 0
+  br i1 %870, label %901, label %871
+871:
+  %872 = and i64 %2, 1
+  %873 = icmp ne i64 %872, 0
+  %874 = and i64 %2, 254
+  %875 = icmp samesign ult i64 %874, 6
+  %876 = select i1 %873, i1 true, i1 %875
+  br i1 %876, label %951, label %877
+877:
+  %878 = shl nuw nsw i64 %672, 1
+  %879 = add nsw i64 %878, %667
+  %880 = add i64 %879, 4
+  %881 = inttoptr i64 %880 to ptr
+  %882 = load i32, ptr %881, align 4
+  %883 = zext i32 %882 to i64
+  %884 = shl nuw nsw i64 %883, 1
+  %885 = add nsw i64 %884, %667
+  %886 = add nsw i64 %885, 8
+  %887 = inttoptr i64 %885 to ptr
+  %888 = load i32, ptr %887, align 4
+  %889 = lshr i32 %888, 1
+  %890 = zext nneg i32 %889 to i64
+  %891 = trunc i64 %2 to i32
+  %892 = insertelement <8 x i32> poison, i32 %891, i64 0
+  %893 = shufflevector <8 x i32> %892, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %926
+894:
+  %895 = add nsw i64 %879, 8
+  %896 = shl i64 %943, 2
+  %897 = add i64 %895, %896
+  %898 = inttoptr i64 %897 to ptr
+  %899 = load i32, ptr %898, align 4
+  %900 = zext i32 %899 to i64
+  br label %945
+901:
+  %902 = xor i64 %2, -7046029254386353131
+  %903 = xor i64 %672, -2960836687051489901
+  %904 = zext i64 %902 to i128
+  %905 = zext i64 %903 to i128
+  %906 = mul nuw i128 %905, %904
+  %907 = lshr i128 %906, 64
+  %908 = xor i128 %907, %906
+  %909 = trunc i128 %908 to i64
+  %910 = add i64 %667, 464
+  %911 = inttoptr i64 %910 to ptr
+  %912 = load i64, ptr %911, align 8
+  %913 = add nsw i64 %1, 36418048
+  %914 = add nsw i64 %912, -16
+  %915 = and i64 %914, %909
+  %916 = add nsw i64 %913, %915
+  %917 = inttoptr i64 %916 to ptr
+  %918 = load i64, ptr %917, align 8
+  %919 = shl nuw i64 %672, 32
+  %920 = or i64 %919, %2
+  %921 = icmp eq i64 %918, %920
+  br i1 %921, label %922, label %948
+922:
+  %923 = add i64 %916, 8
+  %924 = inttoptr i64 %923 to ptr
+  %925 = load i64, ptr %924, align 8
+  br label %945
+926:
+  %927 = phi i64 [ 0, %877 ], [ %940, %939 ]
+  %928 = shl nsw i64 %927, 2
+  %929 = add nsw i64 %886, %928
+  %930 = inttoptr i64 %929 to ptr
+  %931 = load <8 x i32>, ptr %930, align 4
+  %932 = icmp eq <8 x i32> %931, %893
+  %933 = bitcast <8 x i1> %932 to i8
+  %934 = icmp eq i8 %933, 0
+  br i1 %934, label %939, label %935
+935:
+  %936 = tail call i8 @llvm.cttz.i8(i8 %933, i1 true)
+  %937 = zext nneg i8 %936 to i64
+  %938 = or disjoint i64 %927, %937
+  br label %942
+939:
+  %940 = add nuw nsw i64 %927, 8
+  %941 = icmp samesign ult i64 %940, %890
+  br i1 %941, label %926, label %942
+942:
+  %943 = phi i64 [ %938, %935 ], [ %940, %939 ]
+  %944 = icmp slt i64 %943, %890
+  br i1 %944, label %894, label %945
+945:
+  %946 = phi i64 [ %925, %922 ], [ %2, %942 ], [ %900, %894 ]
+  %947 = icmp eq i64 %946, 0
+  br i1 %947, label %948, label %951
+948:
+  store i64 0, ptr %9, align 8
+  call fastcc void @rename_object_3(ptr %9, i64 %1, i64 %2, i64 %672)
+  %949 = load i64, ptr %9, align 8
+  %950 = load i64, ptr %27, align 8
+  br label %951
+951:
+  %952 = phi i64 [ %667, %665 ], [ %667, %945 ], [ %950, %948 ], [ %667, %871 ]
+  %953 = phi i64 [ %2, %665 ], [ %946, %945 ], [ %949, %948 ], [ %2, %871 ]
+  %954 = add nsw i64 %952, %666
+  %955 = inttoptr i64 %954 to ptr
+  %956 = load i32, ptr %955, align 4
+  %957 = lshr i32 %956, 1
+  %958 = zext nneg i32 %957 to i64
+  %959 = add nsw i64 %958, -1
+  %960 = icmp ult i32 %956, 4
+  %961 = select i1 %960, i64 0, i64 %959
+  %962 = icmp sgt i64 %961, 0
+  br i1 %962, label %963, label %1073
+963:
+  %964 = icmp eq i32 %558, 0
+  %965 = add nsw i64 %1, 36418048
+  br label %966
+966:
+  %967 = phi i64 [ 1, %963 ], [ %968, %677 ]
+  %968 = add nuw nsw i64 %967, 1
+  br i1 %964, label %677, label %969
+969:
+  %970 = shl i64 %967, 2
+  %971 = add i64 %970, %668
+  br label %972
+972:
+  %973 = phi i64 [ 0, %969 ], [ %974, %679 ]
+  %974 = add nuw nsw i64 %973, 1
+  %975 = shl i64 %973, 2
+  %976 = add i64 %975, %555
+  %977 = inttoptr i64 %976 to ptr
+  %978 = load i32, ptr %977, align 4
+  %979 = zext i32 %978 to i64
+  %980 = load i64, ptr %27, align 8
+  %981 = add i64 %971, %980
+  %982 = inttoptr i64 %981 to ptr
+  %983 = load i32, ptr %982, align 4
+  %984 = zext i32 %983 to i64
+  %985 = add i64 %980, 376
+  %986 = inttoptr i64 %985 to ptr
+  %987 = load i64, ptr %986, align 8
+  %988 = icmp eq i64 %987, %984
+  br i1 %988, label %1069, label %989
+989:
+  %990 = and i64 %979, 3
+  %991 = icmp eq i64 %990, 0
+  br i1 %991, label %1021, label %992
+992:
+  %993 = and i32 %978, 1
+  %994 = icmp ne i32 %993, 0
+  %995 = and i64 %979, 254
+  %996 = icmp samesign ult i64 %995, 6
+  %997 = select i1 %994, i1 true, i1 %996
+  br i1 %997, label %1069, label %998
+998:
+  %999 = shl nuw nsw i64 %984, 1
+  %1000 = add nsw i64 %999, %980
+  %1001 = add i64 %1000, 4
+  %1002 = inttoptr i64 %1001 to ptr
+  %1003 = load i32, ptr %1002, align 4
+  %1004 = zext i32 %1003 to i64
+  %1005 = shl nuw nsw i64 %1004, 1
+  %1006 = add nsw i64 %1005, %980
+  %1007 = add nsw i64 %1006, 8
+  %1008 = inttoptr i64 %1006 to ptr
+  %1009 = load i32, ptr %1008, align 4
+  %1010 = lshr i32 %1009, 1
+  %1011 = zext nneg i32 %1010 to i64
+  %1012 = insertelement <8 x i32> poison, i32 %978, i64 0
+  %1013 = shufflevector <8 x i32> %1012, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1045
+1014:
+  %1015 = add nsw i64 %1000, 8
+  %1016 = shl i64 %1062, 2
+  %1017 = add i64 %1015, %1016
+  %1018 = inttoptr i64 %1017 to ptr
+  %1019 = load i32, ptr %1018, align 4
+  %1020 = zext i32 %1019 to i64
+  br label %1064
+1021:
+  %1022 = xor i64 %979, -7046029254386353131
+  %1023 = xor i64 %984, -2960836687051489901
+  %1024 = zext i64 %1022 to i128
+  %1025 = zext i64 %1023 to i128
+  %1026 = mul nuw i128 %1025, %1024
+  %1027 = lshr i128 %1026, 64
+  %1028 = xor i128 %1027, %1026
+  %1029 = trunc i128 %1028 to i64
+  %1030 = add i64 %980, 464
+  %1031 = inttoptr i64 %1030 to ptr
+  %1032 = load i64, ptr %1031, align 8
+  %1033 = add nsw i64 %1032, -16
+  %1034 = and i64 %1033, %1029
+  %1035 = add nsw i64 %1034, %965
+  %1036 = inttoptr i64 %1035 to ptr
+  %1037 = load i64, ptr %1036, align 8
+  %1038 = shl nuw i64 %984, 32
+  %1039 = or disjoint i64 %1038, %979
+  %1040 = icmp eq i64 %1037, %1039
+  br i1 %1040, label %1041, label %1067
+1041:
+  %1042 = add i64 %1035, 8
+  %1043 = inttoptr i64 %1042 to ptr
+  %1044 = load i64, ptr %1043, align 8
+  br label %1064
+1045:
+  %1046 = phi i64 [ 0, %998 ], [ %1059, %1058 ]
+  %1047 = shl nsw i64 %1046, 2
+  %1048 = add nsw i64 %1007, %1047
+  %1049 = inttoptr i64 %1048 to ptr
+  %1050 = load <8 x i32>, ptr %1049, align 4
+  %1051 = icmp eq <8 x i32> %1050, %1013
+  %1052 = bitcast <8 x i1> %1051 to i8
+  %1053 = icmp eq i8 %1052, 0
+  br i1 %1053, label %1058, label %1054
+1054:
+  %1055 = tail call i8 @llvm.cttz.i8(i8 %1052, i1 true)
+  %1056 = zext nneg i8 %1055 to i64
+  %1057 = or disjoint i64 %1046, %1056
+  br label %1061
+1058:
+  %1059 = add nuw nsw i64 %1046, 8
+  %1060 = icmp samesign ult i64 %1059, %1011
+  br i1 %1060, label %1045, label %1061
+1061:
+  %1062 = phi i64 [ %1057, %1054 ], [ %1059, %1058 ]
+  %1063 = icmp slt i64 %1062, %1011
+  br i1 %1063, label %1014, label %1064
+1064:
+  %1065 = phi i64 [ %1044, %1041 ], [ %979, %1061 ], [ %1020, %1014 ]
+  %1066 = icmp eq i64 %1065, 0
+  br i1 %1066, label %1067, label %1069
+1067:
+  store i64 0, ptr %8, align 8
+  call fastcc void @rename_object_3(ptr %8, i64 %1, i64 %979, i64 %984)
+  %1068 = load i64, ptr %8, align 8
+  br label %1069
+1069:
+  %1070 = phi i64 [ %979, %972 ], [ %1065, %1064 ], [ %1068, %1067 ], [ %979, %992 ]
+  store i64 0, ptr %12, align 8
+  call fastcc void @find_position_5(ptr %12, i64 %1, i64 %953, i64 %1070)
+  %1071 = load i64, ptr %12, align 8
+  %1072 = icmp slt i64 %1071, 0
+  br i1 %1072, label %681, label %679
+1073:
+  %1074 = shl i64 %660, 32
+  %1075 = or i64 %953, %1074
+  br label %1076
+1076:
+  %1077 = phi i64 [ %1075, %1073 ], [ %823, %820 ], [ 0, %659 ]
+  br label %1248
+1078:
+  %1079 = phi i1 [ false, %44 ], [ %548, %547 ], [ false, %51 ]
+  %1080 = and i64 %2, 3
+  %1081 = icmp eq i64 %1080, 0
+  br i1 %1081, label %1082, label %1100
+1082:
+  %1083 = shl nsw i64 %2, 1
+  %1084 = add nsw i64 %29, %1083
+  %1085 = inttoptr i64 %1084 to ptr
+  %1086 = load i32, ptr %1085, align 4
+  %1087 = icmp ult i32 %1086, 10
+  br i1 %1087, label %1100, label %1088
+1088:
+  %1089 = and i32 %1086, 1
+  %1090 = icmp eq i32 %1089, 0
+  %1091 = or i1 %43, %1090
+  br i1 %1091, label %1092, label %1100
+1092:
+  br i1 %1079, label %1093, label %1345
+1093:
+  %1094 = phi i64 [ %1349, %1345 ], [ %2, %1092 ]
+  call fastcc void @narrow_by_elements_10(ptr %25, i64 %1, i64 %1094, i64 %3, i64 %4)
+  %1095 = load i64, ptr %25, align 8
+  %1096 = load i64, ptr %27, align 8
+  %1097 = shl nsw i64 %1095, 1
+  %1098 = add nsw i64 %1096, %1097
+  %1099 = inttoptr i64 %1098 to ptr
+  br label %1100
+1100:
+  %1101 = phi ptr [ %31, %1088 ], [ %31, %1078 ], [ %1099, %1093 ], [ %31, %1082 ]
+  %1102 = phi i64 [ %28, %1088 ], [ %28, %1078 ], [ %1097, %1093 ], [ %28, %1082 ]
+  %1103 = phi i64 [ %3, %1088 ], [ %3, %1078 ], [ %1095, %1093 ], [ %3, %1082 ]
+  store i64 0, ptr %23, align 8
+  %1104 = add i64 %1, 48
+  %1105 = inttoptr i64 %1104 to ptr
+  %1106 = load i64, ptr %1105, align 8
+  %1107 = load i32, ptr %1101, align 4
+  %1108 = lshr i32 %1107, 1
+  %1109 = icmp eq i32 %1108, 0
+  br i1 %1109, label %1146, label %1110
+1110:
+  %1111 = zext nneg i32 %1108 to i64
+  %1112 = add i64 %1102, 8
+  %1113 = and i64 %2, 1
+  %1114 = icmp ne i64 %1113, 0
+  %1115 = and i64 %2, 254
+  %1116 = icmp samesign ult i64 %1115, 6
+  %1117 = select i1 %1114, i1 true, i1 %1116
+  %1118 = trunc i64 %2 to i32
+  %1119 = insertelement <8 x i32> poison, i32 %1118, i64 0
+  %1120 = shufflevector <8 x i32> %1119, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1121 = xor i64 %2, -7046029254386353131
+  %1122 = zext i64 %1121 to i128
+  %1123 = add nsw i64 %1, 36418048
+  %1124 = add i64 %1, 40
+  %1125 = inttoptr i64 %1124 to ptr
+  br label %1161
+1126:
+  store i64 0, ptr %21, align 8
+  br i1 %39, label %1127, label %1129
+1127:
+  %1128 = icmp slt i64 %1246, %1162
+  br i1 %1128, label %1133, label %1134
+1129:
+  %1130 = load i64, ptr %1125, align 8
+  call fastcc void @compare_8(ptr %21, i64 %1, i64 %1246, i64 %1162)
+  %1131 = load i64, ptr %21, align 8
+  store i64 %1130, ptr %1125, align 8
+  %1132 = icmp sgt i64 %1131, -1
+  br i1 %1132, label %1134, label %1133
+1133:
+  store i64 %1106, ptr %1105, align 8
+  br label %1134
+1134:
+  %1135 = phi i64 [ %1246, %1133 ], [ %1162, %1129 ], [ %1162, %1127 ]
+  %1136 = icmp eq i64 %1246, %1135
+  br i1 %1136, label %1137, label %1159
+1137:
+  %1138 = load i64, ptr %1105, align 8
+  %1139 = inttoptr i64 %1138 to ptr
+  store i32 %1170, ptr %1139, align 4
+  %1140 = add nsw i64 %1138, 4
+  store i64 %1140, ptr %1105, align 8
+  br label %1159
+1141:
+  %1142 = load i64, ptr %1105, align 8
+  %1143 = load i64, ptr %27, align 8
+  %1144 = add nsw i64 %1143, %1102
+  %1145 = inttoptr i64 %1144 to ptr
+  br label %1146
+1146:
+  %1147 = phi ptr [ %1145, %1141 ], [ %1101, %1100 ]
+  %1148 = phi i64 [ %1142, %1141 ], [ %1106, %1100 ]
+  %1149 = phi i64 [ %1135, %1141 ], [ 0, %1100 ]
+  %1150 = sub nsw i64 %1148, %1106
+  %1151 = load i32, ptr %1147, align 4
+  %1152 = lshr i32 %1151, 1
+  %1153 = zext nneg i32 %1152 to i64
+  %1154 = shl nuw nsw i64 %1153, 2
+  %1155 = icmp eq i64 %1150, %1154
+  br i1 %1155, label %1156, label %1157
+1156:
+  store i64 %1106, ptr %1105, align 8
+  br label %1350
+1157:
+  store i64 0, ptr %23, align 8
+  call fastcc void @intern_6(ptr %23, i64 %1, i64 %1106, i64 0)
+  %1158 = load i64, ptr %23, align 8
+  br label %1350
+1159:
+  %1160 = icmp eq i64 %1164, %1111
+  br i1 %1160, label %1141, label %1161
+1161:
+  %1162 = phi i64 [ 0, %1110 ], [ %1135, %1159 ]
+  %1163 = phi i64 [ 0, %1110 ], [ %1164, %1159 ]
+  %1164 = add nuw nsw i64 %1163, 1
+  %1165 = load i64, ptr %27, align 8
+  %1166 = shl i64 %1163, 2
+  %1167 = add i64 %1112, %1166
+  %1168 = add i64 %1167, %1165
+  %1169 = inttoptr i64 %1168 to ptr
+  %1170 = load i32, ptr %1169, align 4
+  %1171 = zext i32 %1170 to i64
+  store i64 0, ptr %22, align 8
+  %1172 = add i64 %1165, 376
+  %1173 = inttoptr i64 %1172 to ptr
+  %1174 = load i64, ptr %1173, align 8
+  %1175 = icmp eq i64 %1174, %1171
+  br i1 %1175, label %1245, label %1220
+1176:
+  br i1 %1117, label %1245, label %1177
+1177:
+  %1178 = shl nuw nsw i64 %1171, 1
+  %1179 = add nsw i64 %1178, %1165
+  %1180 = add i64 %1179, 4
+  %1181 = inttoptr i64 %1180 to ptr
+  %1182 = load i32, ptr %1181, align 4
+  %1183 = zext i32 %1182 to i64
+  %1184 = shl nuw nsw i64 %1183, 1
+  %1185 = add nsw i64 %1184, %1165
+  %1186 = add nsw i64 %1185, 8
+  %1187 = inttoptr i64 %1185 to ptr
+  %1188 = load i32, ptr %1187, align 4
+  %1189 = lshr i32 %1188, 1
+  %1190 = zext nneg i32 %1189 to i64
+  br label %1221
+1191:
+  %1192 = add nsw i64 %1179, 8
+  %1193 = shl i64 %1238, 2
+  %1194 = add i64 %1192, %1193
+  %1195 = inttoptr i64 %1194 to ptr
+  %1196 = load i32, ptr %1195, align 4
+  %1197 = zext i32 %1196 to i64
+  br label %1240
+1198:
+  %1199 = xor i64 %1171, -2960836687051489901
+  %1200 = zext i64 %1199 to i128
+  %1201 = mul nuw i128 %1200, %1122
+  %1202 = lshr i128 %1201, 64
+  %1203 = xor i128 %1202, %1201
+  %1204 = trunc i128 %1203 to i64
+  %1205 = add i64 %1165, 464
+  %1206 = inttoptr i64 %1205 to ptr
+  %1207 = load i64, ptr %1206, align 8
+  %1208 = add nsw i64 %1207, -16
+  %1209 = and i64 %1208, %1204
+  %1210 = add nsw i64 %1123, %1209
+  %1211 = inttoptr i64 %1210 to ptr
+  %1212 = load i64, ptr %1211, align 8
+  %1213 = shl nuw i64 %1171, 32
+  %1214 = or i64 %1213, %2
+  %1215 = icmp eq i64 %1212, %1214
+  br i1 %1215, label %1216, label %1243
+1216:
+  %1217 = add i64 %1210, 8
+  %1218 = inttoptr i64 %1217 to ptr
+  %1219 = load i64, ptr %1218, align 8
+  br label %1240
+1220:
+  br i1 %1081, label %1198, label %1176
+1221:
+  %1222 = phi i64 [ 0, %1177 ], [ %1235, %1234 ]
+  %1223 = shl nsw i64 %1222, 2
+  %1224 = add nsw i64 %1186, %1223
+  %1225 = inttoptr i64 %1224 to ptr
+  %1226 = load <8 x i32>, ptr %1225, align 4
+  %1227 = icmp eq <8 x i32> %1226, %1120
+  %1228 = bitcast <8 x i1> %1227 to i8
+  %1229 = icmp eq i8 %1228, 0
+  br i1 %1229, label %1234, label %1230
+1230:
+  %1231 = tail call i8 @llvm.cttz.i8(i8 %1228, i1 true)
+  %1232 = zext nneg i8 %1231 to i64
+  %1233 = or disjoint i64 %1222, %1232
+  br label %1237
+1234:
+  %1235 = add nuw nsw i64 %1222, 8
+  %1236 = icmp samesign ult i64 %1235, %1190
+  br i1 %1236, label %1221, label %1237
+1237:
+  %1238 = phi i64 [ %1233, %1230 ], [ %1235, %1234 ]
+  %1239 = icmp slt i64 %1238, %1190
+  br i1 %1239, label %1191, label %1240
+1240:
+  %1241 = phi i64 [ %1219, %1216 ], [ %2, %1237 ], [ %1197, %1191 ]
+  %1242 = icmp eq i64 %1241, 0
+  br i1 %1242, label %1243, label %1245
+1243:
+  call fastcc void @rename_object_3(ptr %22, i64 %1, i64 %2, i64 %1171)
+  %1244 = load i64, ptr %22, align 8
+  br label %1245
+1245:
+  %1246 = phi i64 [ %2, %1161 ], [ %1241, %1240 ], [ %1244, %1243 ], [ %2, %1176 ]
+  %1247 = icmp eq i64 %1163, 0
+  br i1 %1247, label %1133, label %1126
+1248:
+  %1249 = phi i64 [ %1353, %1350 ], [ %1077, %1076 ], [ %546, %545 ], [ %1344, %1341 ]
+  store i64 %1249, ptr %0, align 8
+  ret void
+1250:
+  %1251 = add nsw i64 %30, 8
+  %1252 = inttoptr i64 %1251 to ptr
+  %1253 = load i32, ptr %1252, align 4
+  %1254 = zext i32 %1253 to i64
+  %1255 = add i64 %29, 376
+  %1256 = inttoptr i64 %1255 to ptr
+  %1257 = load i64, ptr %1256, align 8
+  %1258 = icmp eq i64 %1257, %1254
+  br i1 %1258, label %1341, label %1259
+1259:
+  %1260 = and i64 %2, 3
+  %1261 = icmp eq i64 %1260, 0
+  br i1 %1261, label %1292, label %1262
+1262:
+  %1263 = and i64 %2, 1
+  %1264 = icmp ne i64 %1263, 0
+  %1265 = and i64 %2, 254
+  %1266 = icmp samesign ult i64 %1265, 6
+  %1267 = select i1 %1264, i1 true, i1 %1266
+  br i1 %1267, label %1341, label %1268
+1268:
+  %1269 = shl nuw nsw i64 %1254, 1
+  %1270 = add nsw i64 %1269, %29
+  %1271 = add i64 %1270, 4
+  %1272 = inttoptr i64 %1271 to ptr
+  %1273 = load i32, ptr %1272, align 4
+  %1274 = zext i32 %1273 to i64
+  %1275 = shl nuw nsw i64 %1274, 1
+  %1276 = add nsw i64 %1275, %29
+  %1277 = add nsw i64 %1276, 8
+  %1278 = inttoptr i64 %1276 to ptr
+  %1279 = load i32, ptr %1278, align 4
+  %1280 = lshr i32 %1279, 1
+  %1281 = zext nneg i32 %1280 to i64
+  %1282 = trunc i64 %2 to i32
+  %1283 = insertelement <8 x i32> poison, i32 %1282, i64 0
+  %1284 = shufflevector <8 x i32> %1283, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1317
+1285:
+  %1286 = add nsw i64 %1270, 8
+  %1287 = shl i64 %1334, 2
+  %1288 = add i64 %1286, %1287
+  %1289 = inttoptr i64 %1288 to ptr
+  %1290 = load i32, ptr %1289, align 4
+  %1291 = zext i32 %1290 to i64
+  br label %1336
+1292:
+  %1293 = xor i64 %2, -7046029254386353131
+  %1294 = xor i64 %1254, -2960836687051489901
+  %1295 = zext i64 %1293 to i128
+  %1296 = zext i64 %1294 to i128
+  %1297 = mul nuw i128 %1296, %1295
+  %1298 = lshr i128 %1297, 64
+  %1299 = xor i128 %1298, %1297
+  %1300 = trunc i128 %1299 to i64
+  %1301 = add i64 %29, 464
+  %1302 = inttoptr i64 %1301 to ptr
+  %1303 = load i64, ptr %1302, align 8
+  %1304 = add nsw i64 %1, 36418048
+  %1305 = add nsw i64 %1303, -16
+  %1306 = and i64 %1305, %1300
+  %1307 = add nsw i64 %1304, %1306
+  %1308 = inttoptr i64 %1307 to ptr
+  %1309 = load i64, ptr %1308, align 8
+  %1310 = shl nuw i64 %1254, 32
+  %1311 = or i64 %1310, %2
+  %1312 = icmp eq i64 %1309, %1311
+  br i1 %1312, label %1313, label %1339
+1313:
+  %1314 = add i64 %1307, 8
+  %1315 = inttoptr i64 %1314 to ptr
+  %1316 = load i64, ptr %1315, align 8
+  br label %1336
+1317:
+  %1318 = phi i64 [ 0, %1268 ], [ %1331, %1330 ]
+  %1319 = shl nsw i64 %1318, 2
+  %1320 = add nsw i64 %1277, %1319
+  %1321 = inttoptr i64 %1320 to ptr
+  %1322 = load <8 x i32>, ptr %1321, align 4
+  %1323 = icmp eq <8 x i32> %1322, %1284
+  %1324 = bitcast <8 x i1> %1323 to i8
+  %1325 = icmp eq i8 %1324, 0
+  br i1 %1325, label %1330, label %1326
+1326:
+  %1327 = tail call i8 @llvm.cttz.i8(i8 %1324, i1 true)
+  %1328 = zext nneg i8 %1327 to i64
+  %1329 = or disjoint i64 %1318, %1328
+  br label %1333
+1330:
+  %1331 = add nuw nsw i64 %1318, 8
+  %1332 = icmp samesign ult i64 %1331, %1281
+  br i1 %1332, label %1317, label %1333
+1333:
+  %1334 = phi i64 [ %1329, %1326 ], [ %1331, %1330 ]
+  %1335 = icmp slt i64 %1334, %1281
+  br i1 %1335, label %1285, label %1336
+1336:
+  %1337 = phi i64 [ %1316, %1313 ], [ %2, %1333 ], [ %1291, %1285 ]
+  %1338 = icmp eq i64 %1337, 0
+  br i1 %1338, label %1339, label %1341
+1339:
+  store i64 0, ptr %24, align 8
+  call fastcc void @rename_object_3(ptr %24, i64 %1, i64 %2, i64 %1254)
+  %1340 = load i64, ptr %24, align 8
+  br label %1341
+1341:
+  %1342 = phi i64 [ %2, %1250 ], [ %1337, %1336 ], [ %1340, %1339 ], [ %2, %1262 ]
+  %1343 = shl i64 %3, 32
+  %1344 = or i64 %1342, %1343
+  br label %1248
+1345:
+  %1346 = add i64 %1084, 4
+  %1347 = inttoptr i64 %1346 to ptr
+  %1348 = load i32, ptr %1347, align 4
+  %1349 = zext i32 %1348 to i64
+  br label %1093
+1350:
+  %1351 = phi i64 [ %1158, %1157 ], [ %1103, %1156 ]
+  %1352 = shl i64 %1351, 32
+  %1353 = or i64 %1352, %1149
+  br label %1248
+}
+define internal fastcc void @narrow_by_elements_10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = alloca i64, align 8
+  %9 = alloca i64, align 8
+  %10 = alloca i64, align 8
+  %11 = add i64 %1, 48
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i64, ptr %12, align 8
+  %14 = add i64 %1, 32
+  %15 = inttoptr i64 %14 to ptr
+  %16 = shl nsw i64 %2, 1
+  %17 = load i64, ptr %15, align 8
+  %18 = add nsw i64 %17, %16
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i32, ptr %19, align 4
+  %21 = lshr i32 %20, 1
+  %22 = icmp eq i32 %21, 0
+  br i1 %22, label %48, label %23
+23:
+  %24 = zext nneg i32 %21 to i64
+  %25 = add i64 %16, 8
+  %26 = xor i64 %3, -2960836687051489901
+  %27 = zext i64 %26 to i128
+  %28 = add nsw i64 %1, 44806656
+  %29 = shl i64 %3, 32
+  %30 = shl nsw i64 %3, 1
+  %31 = add i64 %30, 8
+  %32 = add nsw i64 %1, 36418048
+  %33 = icmp eq i64 %4, 0
+  %34 = add i64 %1, 40
+  %35 = inttoptr i64 %34 to ptr
+  br label %53
+36:
+  br i1 %33, label %37, label %39
+37:
+  %38 = icmp samesign ult i64 %243, %54
+  br i1 %38, label %43, label %44
+39:
+  %40 = load i64, ptr %35, align 8
+  store i64 0, ptr %6, align 8
+  call fastcc void @compare_8(ptr %6, i64 %1, i64 %243, i64 %54)
+  %41 = load i64, ptr %6, align 8
+  store i64 %40, ptr %35, align 8
+  %42 = icmp sgt i64 %41, -1
+  br i1 %42, label %44, label %43
+43:
+  store i64 %13, ptr %12, align 8
+  br label %245
+44:
+  %45 = icmp eq i64 %243, %54
+  br i1 %45, label %46, label %50
+46:
+  %47 = load i64, ptr %12, align 8
+  br label %245
+48:
+  store i64 0, ptr %10, align 8
+  call fastcc void @intern_set_4(ptr %10, i64 %1, i64 %13)
+  %49 = load i64, ptr %10, align 8
+  store i64 %49, ptr %0, align 8
+  ret void
+50:
+  %51 = phi i64 [ %54, %44 ], [ %247, %260 ]
+  %52 = icmp eq i64 %56, %24
+  br i1 %52, label %48, label %53
+53:
+  %54 = phi i64 [ 0, %23 ], [ %51, %50 ]
+  %55 = phi i64 [ 0, %23 ], [ %56, %50 ]
+  %56 = add nuw nsw i64 %55, 1
+  %57 = load i64, ptr %15, align 8
+  %58 = shl i64 %55, 2
+  %59 = add i64 %25, %58
+  %60 = add i64 %59, %57
+  %61 = inttoptr i64 %60 to ptr
+  %62 = load i32, ptr %61, align 4
+  %63 = zext i32 %62 to i64
+  %64 = xor i64 %63, -7046029254386353131
+  %65 = zext i64 %64 to i128
+  %66 = mul nuw i128 %65, %27
+  %67 = lshr i128 %66, 64
+  %68 = xor i128 %67, %66
+  %69 = trunc i128 %68 to i64
+  %70 = add i64 %57, 472
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i64, ptr %71, align 8
+  %73 = add nsw i64 %72, -16
+  %74 = and i64 %73, %69
+  %75 = add nsw i64 %74, %28
+  %76 = inttoptr i64 %75 to ptr
+  %77 = load i64, ptr %76, align 8
+  %78 = or disjoint i64 %29, %63
+  %79 = icmp eq i64 %77, %78
+  br i1 %79, label %80, label %84
+80:
+  %81 = add i64 %75, 8
+  %82 = inttoptr i64 %81 to ptr
+  %83 = load i64, ptr %82, align 8
+  br label %241
+84:
+  %85 = load i64, ptr %12, align 8
+  %86 = add nsw i64 %57, %30
+  %87 = inttoptr i64 %86 to ptr
+  %88 = load i32, ptr %87, align 4
+  %89 = lshr i32 %88, 1
+  %90 = icmp eq i32 %89, 0
+  br i1 %90, label %122, label %91
+91:
+  %92 = zext nneg i32 %89 to i64
+  %93 = and i64 %63, 3
+  %94 = icmp eq i64 %93, 0
+  %95 = and i32 %62, 1
+  %96 = icmp ne i32 %95, 0
+  %97 = and i64 %63, 254
+  %98 = icmp samesign ult i64 %97, 6
+  %99 = select i1 %96, i1 true, i1 %98
+  %100 = insertelement <8 x i32> poison, i32 %62, i64 0
+  %101 = shufflevector <8 x i32> %100, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %138
+102:
+  br i1 %33, label %103, label %105
+103:
+  %104 = icmp slt i64 %223, %139
+  br i1 %104, label %109, label %110
+105:
+  %106 = load i64, ptr %35, align 8
+  store i64 0, ptr %7, align 8
+  call fastcc void @compare_8(ptr %7, i64 %1, i64 %223, i64 %139)
+  %107 = load i64, ptr %7, align 8
+  store i64 %106, ptr %35, align 8
+  %108 = icmp sgt i64 %107, -1
+  br i1 %108, label %110, label %109
+109:
+  store i64 %85, ptr %12, align 8
+  br label %110
+110:
+  %111 = phi i64 [ %223, %109 ], [ %139, %105 ], [ %139, %103 ]
+  %112 = icmp eq i64 %223, %111
+  br i1 %112, label %113, label %136
+113:
+  %114 = load i64, ptr %12, align 8
+  %115 = inttoptr i64 %114 to ptr
+  store i32 %147, ptr %115, align 4
+  %116 = add nsw i64 %114, 4
+  store i64 %116, ptr %12, align 8
+  br label %136
+117:
+  %118 = load i64, ptr %12, align 8
+  %119 = load i64, ptr %15, align 8
+  %120 = add nsw i64 %119, %30
+  %121 = inttoptr i64 %120 to ptr
+  br label %122
+122:
+  %123 = phi ptr [ %121, %117 ], [ %87, %84 ]
+  %124 = phi i64 [ %118, %117 ], [ %85, %84 ]
+  %125 = phi i64 [ %111, %117 ], [ 0, %84 ]
+  %126 = sub nsw i64 %124, %85
+  %127 = load i32, ptr %123, align 4
+  %128 = lshr i32 %127, 1
+  %129 = zext nneg i32 %128 to i64
+  %130 = shl nuw nsw i64 %129, 2
+  %131 = icmp eq i64 %126, %130
+  br i1 %131, label %132, label %133
+132:
+  store i64 %85, ptr %12, align 8
+  br label %225
+133:
+  store i64 0, ptr %9, align 8
+  call fastcc void @intern_6(ptr %9, i64 %1, i64 %85, i64 0)
+  %134 = load i64, ptr %9, align 8
+  %135 = shl i64 %134, 32
+  br label %225
+136:
+  %137 = icmp eq i64 %141, %92
+  br i1 %137, label %117, label %138
+138:
+  %139 = phi i64 [ 0, %91 ], [ %111, %136 ]
+  %140 = phi i64 [ 0, %91 ], [ %141, %136 ]
+  %141 = add nuw nsw i64 %140, 1
+  %142 = load i64, ptr %15, align 8
+  %143 = shl i64 %140, 2
+  %144 = add i64 %31, %143
+  %145 = add i64 %144, %142
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i32, ptr %146, align 4
+  %148 = zext i32 %147 to i64
+  %149 = add i64 %142, 376
+  %150 = inttoptr i64 %149 to ptr
+  %151 = load i64, ptr %150, align 8
+  %152 = icmp eq i64 %151, %148
+  br i1 %152, label %222, label %153
+153:
+  br i1 %94, label %176, label %154
+154:
+  br i1 %99, label %222, label %155
+155:
+  %156 = shl nuw nsw i64 %148, 1
+  %157 = add nsw i64 %156, %142
+  %158 = add i64 %157, 4
+  %159 = inttoptr i64 %158 to ptr
+  %160 = load i32, ptr %159, align 4
+  %161 = zext i32 %160 to i64
+  %162 = shl nuw nsw i64 %161, 1
+  %163 = add nsw i64 %162, %142
+  %164 = add nsw i64 %163, 8
+  %165 = inttoptr i64 %163 to ptr
+  %166 = load i32, ptr %165, align 4
+  %167 = lshr i32 %166, 1
+  %168 = zext nneg i32 %167 to i64
+  br label %198
+169:
+  %170 = add nsw i64 %157, 8
+  %171 = shl i64 %215, 2
+  %172 = add i64 %170, %171
+  %173 = inttoptr i64 %172 to ptr
+  %174 = load i32, ptr %173, align 4
+  %175 = zext i32 %174 to i64
+  br label %217
+176:
+  %177 = xor i64 %148, -2960836687051489901
+  %178 = zext i64 %177 to i128
+  %179 = mul nuw i128 %178, %65
+  %180 = lshr i128 %179, 64
+  %181 = xor i128 %180, %179
+  %182 = trunc i128 %181 to i64
+  %183 = add i64 %142, 464
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i64, ptr %184, align 8
+  %186 = add nsw i64 %185, -16
+  %187 = and i64 %186, %182
+  %188 = add nsw i64 %32, %187
+  %189 = inttoptr i64 %188 to ptr
+  %190 = load i64, ptr %189, align 8
+  %191 = shl nuw i64 %148, 32
+  %192 = or disjoint i64 %191, %63
+  %193 = icmp eq i64 %190, %192
+  br i1 %193, label %194, label %220
+194:
+  %195 = add i64 %188, 8
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load i64, ptr %196, align 8
+  br label %217
+198:
+  %199 = phi i64 [ 0, %155 ], [ %212, %211 ]
+  %200 = shl nsw i64 %199, 2
+  %201 = add nsw i64 %164, %200
+  %202 = inttoptr i64 %201 to ptr
+  %203 = load <8 x i32>, ptr %202, align 4
+  %204 = icmp eq <8 x i32> %203, %101
+  %205 = bitcast <8 x i1> %204 to i8
+  %206 = icmp eq i8 %205, 0
+  br i1 %206, label %211, label %207
+207:
+  %208 = tail call i8 @llvm.cttz.i8(i8 %205, i1 true)
+  %209 = zext nneg i8 %208 to i64
+  %210 = or disjoint i64 %199, %209
+  br label %214
+211:
+  %212 = add nuw nsw i64 %199, 8
+  %213 = icmp samesign ult i64 %212, %168
+  br i1 %213, label %198, label %214
+214:
+  %215 = phi i64 [ %210, %207 ], [ %212, %211 ]
+  %216 = icmp slt i64 %215, %168
+  br i1 %216, label %169, label %217
+217:
+  %218 = phi i64 [ %197, %194 ], [ %63, %214 ], [ %175, %169 ]
+  %219 = icmp eq i64 %218, 0
+  br i1 %219, label %220, label %222
+220:
+  store i64 0, ptr %8, align 8
+  call fastcc void @rename_object_3(ptr %8, i64 %1, i64 %63, i64 %148)
+  %221 = load i64, ptr %8, align 8
+  br label %222
+222:
+  %223 = phi i64 [ %63, %138 ], [ %218, %217 ], [ %221, %220 ], [ %63, %154 ]
+  %224 = icmp eq i64 %140, 0
+  br i1 %224, label %109, label %102
+225:
+  %226 = phi i64 [ %135, %133 ], [ %29, %132 ]
+  %227 = or i64 %226, %125
+  %228 = load i64, ptr %35, align 8
+  %229 = icmp eq i64 %228, 0
+  br i1 %229, label %230, label %241
+230:
+  %231 = load i64, ptr %15, align 8
+  %232 = add i64 %231, 472
+  %233 = inttoptr i64 %232 to ptr
+  %234 = load i64, ptr %233, align 8
+  %235 = add nsw i64 %234, -16
+  %236 = and i64 %235, %69
+  %237 = add nsw i64 %236, %28
+  %238 = inttoptr i64 %237 to ptr
+  store i64 %78, ptr %238, align 8
+  %239 = add i64 %237, 8
+  %240 = inttoptr i64 %239 to ptr
+  store i64 %227, ptr %240, align 8
+  br label %241
+241:
+  %242 = phi i64 [ %83, %80 ], [ %227, %230 ], [ %227, %225 ]
+  %243 = and i64 %242, 4294967295
+  %244 = icmp eq i64 %55, 0
+  br i1 %244, label %43, label %36
+245:
+  %246 = phi i64 [ %13, %43 ], [ %47, %46 ]
+  %247 = phi i64 [ %243, %43 ], [ %54, %46 ]
+  %248 = load i64, ptr %15, align 8
+  %249 = lshr i64 %242, 31
+  %250 = and i64 %249, 8589934590
+  %251 = add nsw i64 %248, %250
+  %252 = add nsw i64 %251, 8
+  %253 = inttoptr i64 %251 to ptr
+  %254 = load i32, ptr %253, align 4
+  %255 = lshr i32 %254, 1
+  %256 = zext nneg i32 %255 to i64
+  %257 = add nuw nsw i64 %256, 7
+  %258 = lshr i64 %257, 3
+  %259 = icmp eq i64 %258, 0
+  br i1 %259, label %260, label %263
+260:
+  %261 = shl nuw nsw i64 %256, 2
+  %262 = add nsw i64 %261, %246
+  store i64 %262, ptr %12, align 8
+  br label %50
+263:
+  %264 = phi i64 [ %266, %263 ], [ %258, %245 ]
+  %265 = phi i64 [ %267, %263 ], [ 0, %245 ]
+  %266 = add nsw i64 %264, -1
+  %267 = add nuw nsw i64 %265, 8
+  %268 = shl nsw i64 %265, 2
+  %269 = add nsw i64 %252, %268
+  %270 = add nsw i64 %268, %246
+  %271 = inttoptr i64 %269 to ptr
+  %272 = load <8 x i32>, ptr %271, align 4
+  %273 = inttoptr i64 %270 to ptr
+  store <8 x i32> %272, ptr %273, align 4
+  %274 = icmp samesign ugt i64 %264, 1
+  br i1 %274, label %263, label %260
 }
 define i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @2(ptr %6, i64 %0, i64 %1, i64 %2, i64 %3, i64 %4)
+  call fastcc void @canonicalise_0(ptr %6, i64 %0, i64 %1, i64 %2, i64 %3, i64 %4)
   %7 = load i64, ptr %6, align 8
   ret i64 %7
 }
@@ -8919,7 +5882,7 @@ define i64 @timed_canonical(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %22 = inttoptr i64 %21 to ptr
   %23 = load i64, ptr %22, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @2(ptr %6, i64 %0, i64 %1, i64 %2, i64 %3, i64 %4)
+  call fastcc void @canonicalise_0(ptr %6, i64 %0, i64 %1, i64 %2, i64 %3, i64 %4)
   %24 = load i64, ptr %6, align 8
   %25 = load i64, ptr %8, align 8
   %26 = add i64 %25, 176

@@ -1,4 +1,4 @@
-; made from a003d44af564d25a2df0008d2f4d1ed24f2d776cec77b0d56d186af0f4858084
+; made from 18d78e52566f203219827f22a1a46f9e9f7dd563dde83ce40a4d74f27817a286
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @components(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr readonly %9, i64 %10, ptr %11, i64 %12, ptr %13, i64 %14, ptr writeonly %15, i64 %16, ptr %17, i64 %18, ptr %19, i64 %20, ptr %21, i64 %22, ptr %23, i64 %24, i64 %25, ptr readonly %26, i64 %27) nounwind {
   %29 = trunc i64 %25 to i32
@@ -437,7 +437,7 @@ define i64 @components(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr rea
   %397 = phi i64 [ 0, %31 ], [ %312, %310 ]
   ret i64 %397
 }
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1, ptr readonly %2, i64 %3) nounwind {
+define internal fastcc void @expand_0(ptr noalias nonnull writeonly %0, ptr readonly %1, ptr readonly %2, i64 %3) nounwind {
   %5 = getelementptr i8, ptr %1, i64 64
   %6 = load i64, ptr %5, align 8
   %7 = load i64, ptr %1, align 8
@@ -1433,7 +1433,7 @@ define i64 @mark_fair(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr read
   br i1 %82, label %923, label %930
 585:
   store i64 0, ptr %58, align 8
-  call fastcc void @0(ptr %58, ptr nonnull readonly %17, ptr readonly %19, i64 %924)
+  call fastcc void @expand_0(ptr %58, ptr nonnull readonly %17, ptr readonly %19, i64 %924)
   %586 = load i64, ptr %58, align 8
   %587 = load i64, ptr %88, align 8
   %588 = icmp sgt i64 %586, %587
@@ -2276,7 +2276,7 @@ define i64 @mark_fair(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr read
 1296:
   %1297 = phi i64 [ %1307, %1299 ], [ 0, %1289 ]
   store i64 0, ptr %57, align 8
-  call fastcc void @0(ptr %57, ptr nonnull readonly %17, ptr readonly %19, i64 %1297)
+  call fastcc void @expand_0(ptr %57, ptr nonnull readonly %17, ptr readonly %19, i64 %1297)
   %1298 = load i64, ptr %57, align 8
   br i1 %65, label %1064, label %1109
 1299:

@@ -1,4 +1,4 @@
-; made from 2aaf2ee70a4c0536bb4fcb07f507f609d246e24588f815b7daa3cd0ae5f16767
+; made from 1542ada04e190a14a364613f1a7ce0ce947941bab6c98c2b6b22f6560f6a7c04
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, ptr readonly %7, i64 %8, i64 %9, ptr writeonly %10, i64 %11, i64 %12) nounwind {
   %14 = icmp slt i64 %11, 1
@@ -111,7 +111,7 @@ define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 
   %100 = phi i64 [ %11, %13 ], [ %25, %24 ], [ %11, %22 ]
   ret i64 %100
 }
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @merge_successors_0(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = getelementptr i8, ptr %1, i64 136
   %7 = load i64, ptr %6, align 8
   %8 = shl nsw i64 %4, 3
@@ -457,7 +457,7 @@ define i64 @successors(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4)
   br label %52
 50:
   %51 = load i64, ptr %0, align 8
-  call fastcc void @0(ptr %6, ptr nonnull readonly %2, i64 %58, i64 %67, i64 %51)
+  call fastcc void @merge_successors_0(ptr %6, ptr nonnull readonly %2, i64 %58, i64 %67, i64 %51)
   br label %73
 52:
   %53 = getelementptr i8, ptr %2, i64 40
@@ -759,7 +759,7 @@ define i64 @find_edges(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4,
   br label %157
 155:
   %156 = load i64, ptr %0, align 8
-  call fastcc void @0(ptr %29, ptr nonnull readonly %2, i64 %165, i64 %173, i64 %156)
+  call fastcc void @merge_successors_0(ptr %29, ptr nonnull readonly %2, i64 %165, i64 %173, i64 %156)
   br label %178
 157:
   %158 = load i64, ptr %43, align 8

@@ -1,4 +1,4 @@
-; made from 477f462c073d551bd19cb816a4d75500dc498491b1290a91bf89f7cb220d6fef
+; made from fddbc7e8c699bf10e432979004ccd2a25eba8327db6818f4a2d4645b227699a7
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @explore_product(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr readonly %9, i64 %10, i64 %11, ptr readonly %12, i64 %13, i64 %14, ptr readonly %15, i64 %16, ptr %17, i64 %18, ptr %19, i64 %20, i64 %21) nounwind {
   %23 = add nsw i64 %1, -1

@@ -1,4 +1,4 @@
-; made from 946b6dcc7ba7a4b02a1f32b096cc52b9f69432b67af967bdbe706a39428cdc59
+; made from 9c7b75e48908704d4d94c413b048dc38e294ccccffd282fdd70a78bb01baffb8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72
@@ -142,7 +142,7 @@ define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonl
   %124 = phi i64 [ %5, %7 ], [ %28, %27 ], [ %5, %121 ]
   ret i64 %124
 }
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1, ptr readonly %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+define internal fastcc void @find_slot_0(ptr noalias nonnull writeonly %0, ptr readonly %1, ptr readonly %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = icmp sgt i64 %6, 4
   br i1 %8, label %9, label %54
 9:
@@ -728,7 +728,7 @@ define i64 @rehash(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64
   %28 = add nsw i64 %26, %27
   %29 = add nsw i64 %28, %20
   store i64 0, ptr %9, align 8
-  call fastcc void @0(ptr %9, ptr nonnull readonly %2, ptr %4, i64 %5, i64 %28, i64 %29, i64 %13)
+  call fastcc void @find_slot_0(ptr %9, ptr nonnull readonly %2, ptr %4, i64 %5, i64 %28, i64 %29, i64 %13)
   %30 = load i64, ptr %9, align 8
   %31 = icmp slt i64 %30, 0
   %32 = select i1 %31, i64 %5, i64 0
@@ -946,7 +946,7 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   br i1 %32, label %366, label %429
 180:
   store i64 0, ptr %9, align 8
-  call fastcc void @0(ptr %9, ptr nonnull readonly %2, ptr %4, i64 %5, i64 %129, i64 %179, i64 %13)
+  call fastcc void @find_slot_0(ptr %9, ptr nonnull readonly %2, ptr %4, i64 %5, i64 %129, i64 %179, i64 %13)
   %181 = load i64, ptr %9, align 8
   %182 = icmp slt i64 %181, 0
   %183 = select i1 %182, i64 %5, i64 0

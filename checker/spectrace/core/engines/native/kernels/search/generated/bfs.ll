@@ -1,4 +1,4 @@
-; made from e190df77e86e62179136c81fa168012dc61f9516c6eb28c4828a97945644d1ea
+; made from ccd405cf5476c71f116f36a921d770f2656eab8693c55fa1d9bdec379f36a12c
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -38,7 +38,7 @@ define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounw
   %37 = phi i64 [ %28, %17 ], [ %15, %31 ], [ %15, %12 ]
   ret i64 %37
 }
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @insert_batch_0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = getelementptr i8, ptr %1, i64 120
   %7 = load i64, ptr %6, align 8
   %8 = getelementptr i8, ptr %1, i64 64
@@ -56,7 +56,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %20 = getelementptr i8, ptr %1, i64 72
   %21 = load i64, ptr %20, align 8
   %22 = icmp slt i64 %4, 1
-  br i1 %22, label %246, label %23
+  br i1 %22, label %247, label %23
 23:
   %24 = getelementptr i8, ptr %1, i64 104
   %25 = load i64, ptr %24, align 8
@@ -122,46 +122,46 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
 77:
   %78 = load i64, ptr %20, align 8
   %79 = icmp eq i64 %78, 0
-  br i1 %79, label %246, label %169
+  br i1 %79, label %247, label %170
 80:
-  %81 = icmp sgt i64 %186, 1
-  br i1 %81, label %185, label %246
+  %81 = icmp sgt i64 %187, 1
+  br i1 %81, label %186, label %247
 82:
-  %83 = icmp eq i64 %214, 0
+  %83 = icmp eq i64 %215, 0
   br i1 %83, label %80, label %84
 84:
-  %85 = load i64, ptr %181, align 8
+  %85 = load i64, ptr %182, align 8
   %86 = shl nsw i64 -1, %85
   %87 = xor i64 %86, -1
-  br label %216
+  br label %217
 88:
-  %89 = load i64, ptr %183, align 8
-  %90 = tail call i64 @llvm.ctpop.i64(i64 %214)
+  %89 = load i64, ptr %184, align 8
+  %90 = tail call i64 @llvm.ctpop.i64(i64 %215)
   %91 = add nsw i64 %89, %90
-  store i64 %91, ptr %183, align 8
+  store i64 %91, ptr %184, align 8
   br label %92
 92:
-  %93 = phi i64 [ %97, %167 ], [ %214, %88 ]
+  %93 = phi i64 [ %97, %168 ], [ %215, %88 ]
   %94 = tail call i64 @llvm.cttz.i64(i64 %93, i1 true)
-  %95 = add nsw i64 %94, %187
+  %95 = add nsw i64 %94, %188
   %96 = add nsw i64 %93, -1
   %97 = and i64 %96, %93
   %98 = load i64, ptr %1, align 8
   %99 = shl i64 %95, 3
   %100 = mul i64 %99, %98
   %101 = add nsw i64 %100, %2
-  %102 = add i64 %99, %170
+  %102 = add i64 %99, %171
   %103 = inttoptr i64 %102 to ptr
   %104 = load i64, ptr %103, align 8
   %105 = inttoptr i64 %104 to ptr
   %106 = load i32, ptr %105, align 4
   %107 = zext i32 %106 to i64
   %108 = add nsw i64 %107, -1
-  %109 = load i64, ptr %184, align 8
-  %110 = load i64, ptr %181, align 8
+  %109 = load i64, ptr %185, align 8
+  %110 = load i64, ptr %182, align 8
   %111 = ashr i64 %108, %110
   %112 = shl nsw i64 %111, 3
-  %113 = add i64 %112, %182
+  %113 = add i64 %112, %183
   %114 = inttoptr i64 %113 to ptr
   %115 = load i64, ptr %114, align 8
   %116 = add i64 %115, 8
@@ -176,12 +176,12 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %125 = mul nsw i64 %124, %122
   %126 = add nsw i64 %119, %125
   %127 = icmp slt i64 %109, 1
-  br i1 %127, label %164, label %128
+  br i1 %127, label %165, label %128
 128:
   %129 = add i64 %115, 16
   br label %130
 130:
-  %131 = phi i64 [ 0, %128 ], [ %160, %130 ]
+  %131 = phi i64 [ 0, %128 ], [ %161, %130 ]
   %132 = phi i64 [ 0, %128 ], [ %133, %130 ]
   %133 = add nuw nsw i64 %132, 1
   %134 = shl i64 %132, 3
@@ -190,2036 +190,2041 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %137 = load i64, ptr %136, align 8
   %138 = and i64 %137, 15
   %139 = lshr i64 %137, 4
-  %140 = lshr i64 %137, 7
-  %141 = and i64 %140, 33554431
-  %142 = add nsw i64 %126, %141
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load i64, ptr %143, align 1
-  %145 = and i64 %139, 7
-  %146 = ashr i64 %144, %145
-  %147 = shl nsw i64 -1, %138
-  %148 = xor i64 %147, -1
-  %149 = and i64 %146, %148
-  %150 = ashr i64 %137, 32
-  %151 = add nsw i64 %149, %150
-  %152 = shl nsw i64 %151, 3
-  %153 = add i64 %152, %115
-  %154 = inttoptr i64 %153 to ptr
-  %155 = load i64, ptr %154, align 8
-  %156 = add i64 %134, %101
-  %157 = inttoptr i64 %156 to ptr
-  %158 = load i64, ptr %157, align 8
-  %159 = xor i64 %158, %155
-  %160 = or i64 %159, %131
-  %161 = icmp eq i64 %133, %109
-  br i1 %161, label %162, label %130
-162:
-  %163 = icmp eq i64 %160, 0
-  br i1 %163, label %164, label %167
-164:
-  %165 = add i64 %99, %171
-  %166 = inttoptr i64 %165 to ptr
-  store i64 %101, ptr %166, align 8
-  br label %167
-167:
-  %168 = icmp eq i64 %97, 0
-  br i1 %168, label %80, label %92
-169:
-  %170 = load i64, ptr %18, align 8
-  %171 = load i64, ptr %16, align 8
-  %172 = urem i64 %4, 60
-  %173 = icmp ne i64 %172, 0
-  %174 = udiv i64 %4, 60
-  %175 = zext i1 %173 to i64
-  %176 = add nuw nsw i64 %174, %175
-  %177 = icmp eq i64 %176, 0
-  br i1 %177, label %246, label %178
-178:
-  %179 = getelementptr i8, ptr %1, i64 80
-  %180 = load i64, ptr %179, align 8
-  %181 = inttoptr i64 %180 to ptr
-  %182 = add i64 %180, 16
-  %183 = getelementptr i8, ptr %1, i64 160
-  %184 = getelementptr i8, ptr %1, i64 432
-  br label %185
-185:
-  %186 = phi i64 [ %176, %178 ], [ %188, %80 ]
-  %187 = phi i64 [ 0, %178 ], [ %189, %80 ]
-  %188 = add nsw i64 %186, -1
-  %189 = add i64 %187, 60
-  %190 = tail call i64 @llvm.smin.i64(i64 %4, i64 %189)
-  %191 = sub i64 %190, %187
-  %192 = icmp slt i64 %191, 1
-  br i1 %192, label %80, label %193
-193:
-  %194 = load i64, ptr %20, align 8
-  br label %195
-195:
-  %196 = phi i64 [ 0, %193 ], [ %214, %195 ]
-  %197 = phi i64 [ %191, %193 ], [ %199, %195 ]
-  %198 = phi i64 [ %187, %193 ], [ %200, %195 ]
-  %199 = add nsw i64 %197, -1
-  %200 = add i64 %198, 1
-  %201 = shl i64 %198, 3
-  %202 = add i64 %201, %170
-  %203 = inttoptr i64 %202 to ptr
-  %204 = load i64, ptr %203, align 8
-  %205 = inttoptr i64 %204 to ptr
-  %206 = load i32, ptr %205, align 4
-  %207 = zext i32 %206 to i64
-  %208 = icmp ne i32 %206, 0
-  %209 = icmp sge i64 %194, %207
-  %210 = and i1 %208, %209
-  %211 = zext i1 %210 to i64
-  %212 = sub nsw i64 %198, %187
-  %213 = shl nuw i64 %211, %212
-  %214 = or i64 %213, %196
-  %215 = icmp samesign ugt i64 %197, 1
-  br i1 %215, label %195, label %82
-216:
-  %217 = phi i64 [ %214, %84 ], [ %244, %216 ]
-  %218 = tail call i64 @llvm.cttz.i64(i64 %217, i1 true)
-  %219 = add nsw i64 %218, %187
-  %220 = shl i64 %219, 3
-  %221 = add i64 %220, %170
-  %222 = inttoptr i64 %221 to ptr
-  %223 = load i64, ptr %222, align 8
-  %224 = inttoptr i64 %223 to ptr
-  %225 = load i32, ptr %224, align 4
-  %226 = zext i32 %225 to i64
-  %227 = add nsw i64 %226, -1
-  %228 = ashr i64 %227, %85
-  %229 = shl nsw i64 %228, 3
-  %230 = add i64 %229, %182
-  %231 = inttoptr i64 %230 to ptr
-  %232 = load i64, ptr %231, align 8
-  %233 = add i64 %232, 8
-  %234 = inttoptr i64 %233 to ptr
-  %235 = load i64, ptr %234, align 8
-  %236 = add nsw i64 %235, %232
-  %237 = and i64 %227, %87
-  %238 = inttoptr i64 %232 to ptr
-  %239 = load i64, ptr %238, align 8
-  %240 = mul nsw i64 %239, %237
-  %241 = add nsw i64 %236, %240
-  %242 = inttoptr i64 %241 to ptr
-  tail call void @llvm.prefetch.p0(ptr %242, i32 0, i32 3, i32 1)
-  %243 = add nsw i64 %217, -1
-  %244 = and i64 %243, %217
-  %245 = icmp eq i64 %244, 0
-  br i1 %245, label %88, label %216
-246:
-  %247 = load i64, ptr %1, align 8
-  %248 = icmp sgt i64 %247, 3
-  %249 = getelementptr i8, ptr %1, i64 432
-  %250 = load i64, ptr %249, align 8
-  %251 = icmp slt i64 %250, %247
-  %252 = select i1 %248, i1 true, i1 %251
-  br i1 %252, label %253, label %775
-253:
-  %254 = getelementptr i8, ptr %1, i64 432
-  %255 = load i64, ptr %8, align 8
-  %256 = load i64, ptr %6, align 8
-  %257 = getelementptr i8, ptr %1, i64 136
-  %258 = load i64, ptr %257, align 8
-  %259 = shl nsw i64 %247, 3
-  %260 = load i64, ptr %12, align 8
-  %261 = load i64, ptr %16, align 8
-  %262 = load i64, ptr %18, align 8
-  %263 = getelementptr i8, ptr %1, i64 88
-  %264 = load i64, ptr %263, align 8
-  br i1 %22, label %1785, label %679
-265:
-  %266 = phi i64 [ %269, %283 ], [ %269, %280 ], [ %269, %275 ], [ %677, %676 ]
-  %267 = icmp sgt i64 %270, 1
-  br i1 %267, label %268, label %1785
-268:
-  %269 = phi i64 [ %256, %686 ], [ %266, %265 ]
-  %270 = phi i64 [ %684, %686 ], [ %272, %265 ]
-  %271 = phi i64 [ 0, %686 ], [ %273, %265 ]
-  %272 = add nsw i64 %270, -1
-  %273 = add i64 %271, 60
-  %274 = tail call i64 @llvm.smin.i64(i64 %273, i64 %4)
-  br i1 %688, label %275, label %280
-275:
-  %276 = sub i64 %271, %274
-  %277 = icmp slt i64 %276, 0
-  br i1 %277, label %278, label %265
-278:
-  %279 = sub nsw i64 0, %276
-  br label %716
-280:
-  %281 = sub i64 %274, %271
-  %282 = icmp slt i64 %281, 1
-  br i1 %282, label %265, label %757
-283:
-  %284 = phi i64 [ %755, %716 ], [ %378, %371 ]
-  %285 = icmp eq i64 %284, 0
-  br i1 %285, label %265, label %380
-286:
-  br i1 %695, label %287, label %320
+  %140 = shl nsw i64 -1, %138
+  %141 = xor i64 %140, -1
+  %142 = ashr i64 %137, 29
+  %143 = and i64 %142, -8
+  %144 = add nsw i64 %143, %115
+  %145 = lshr i64 %137, 7
+  %146 = and i64 %145, 33554431
+  %147 = add nsw i64 %126, %146
+  %148 = inttoptr i64 %147 to ptr
+  %149 = load i64, ptr %148, align 1
+  %150 = and i64 %139, 7
+  %151 = ashr i64 %149, %150
+  %152 = and i64 %151, %141
+  %153 = shl nuw nsw i64 %152, 3
+  %154 = add i64 %144, %153
+  %155 = inttoptr i64 %154 to ptr
+  %156 = load i64, ptr %155, align 8
+  %157 = add i64 %134, %101
+  %158 = inttoptr i64 %157 to ptr
+  %159 = load i64, ptr %158, align 8
+  %160 = xor i64 %159, %156
+  %161 = or i64 %160, %131
+  %162 = icmp eq i64 %133, %109
+  br i1 %162, label %163, label %130
+163:
+  %164 = icmp eq i64 %161, 0
+  br i1 %164, label %165, label %168
+165:
+  %166 = add i64 %99, %172
+  %167 = inttoptr i64 %166 to ptr
+  store i64 %101, ptr %167, align 8
+  br label %168
+168:
+  %169 = icmp eq i64 %97, 0
+  br i1 %169, label %80, label %92
+170:
+  %171 = load i64, ptr %18, align 8
+  %172 = load i64, ptr %16, align 8
+  %173 = urem i64 %4, 60
+  %174 = icmp ne i64 %173, 0
+  %175 = udiv i64 %4, 60
+  %176 = zext i1 %174 to i64
+  %177 = add nuw nsw i64 %175, %176
+  %178 = icmp eq i64 %177, 0
+  br i1 %178, label %247, label %179
+179:
+  %180 = getelementptr i8, ptr %1, i64 80
+  %181 = load i64, ptr %180, align 8
+  %182 = inttoptr i64 %181 to ptr
+  %183 = add i64 %181, 16
+  %184 = getelementptr i8, ptr %1, i64 160
+  %185 = getelementptr i8, ptr %1, i64 432
+  br label %186
+186:
+  %187 = phi i64 [ %177, %179 ], [ %189, %80 ]
+  %188 = phi i64 [ 0, %179 ], [ %190, %80 ]
+  %189 = add nsw i64 %187, -1
+  %190 = add i64 %188, 60
+  %191 = tail call i64 @llvm.smin.i64(i64 %4, i64 %190)
+  %192 = sub i64 %191, %188
+  %193 = icmp slt i64 %192, 1
+  br i1 %193, label %80, label %194
+194:
+  %195 = load i64, ptr %20, align 8
+  br label %196
+196:
+  %197 = phi i64 [ 0, %194 ], [ %215, %196 ]
+  %198 = phi i64 [ %192, %194 ], [ %200, %196 ]
+  %199 = phi i64 [ %188, %194 ], [ %201, %196 ]
+  %200 = add nsw i64 %198, -1
+  %201 = add i64 %199, 1
+  %202 = shl i64 %199, 3
+  %203 = add i64 %202, %171
+  %204 = inttoptr i64 %203 to ptr
+  %205 = load i64, ptr %204, align 8
+  %206 = inttoptr i64 %205 to ptr
+  %207 = load i32, ptr %206, align 4
+  %208 = zext i32 %207 to i64
+  %209 = icmp ne i32 %207, 0
+  %210 = icmp sge i64 %195, %208
+  %211 = and i1 %209, %210
+  %212 = zext i1 %211 to i64
+  %213 = sub nsw i64 %199, %188
+  %214 = shl nuw i64 %212, %213
+  %215 = or i64 %214, %197
+  %216 = icmp samesign ugt i64 %198, 1
+  br i1 %216, label %196, label %82
+217:
+  %218 = phi i64 [ %215, %84 ], [ %245, %217 ]
+  %219 = tail call i64 @llvm.cttz.i64(i64 %218, i1 true)
+  %220 = add nsw i64 %219, %188
+  %221 = shl i64 %220, 3
+  %222 = add i64 %221, %171
+  %223 = inttoptr i64 %222 to ptr
+  %224 = load i64, ptr %223, align 8
+  %225 = inttoptr i64 %224 to ptr
+  %226 = load i32, ptr %225, align 4
+  %227 = zext i32 %226 to i64
+  %228 = add nsw i64 %227, -1
+  %229 = ashr i64 %228, %85
+  %230 = shl nsw i64 %229, 3
+  %231 = add i64 %230, %183
+  %232 = inttoptr i64 %231 to ptr
+  %233 = load i64, ptr %232, align 8
+  %234 = add i64 %233, 8
+  %235 = inttoptr i64 %234 to ptr
+  %236 = load i64, ptr %235, align 8
+  %237 = add nsw i64 %236, %233
+  %238 = and i64 %228, %87
+  %239 = inttoptr i64 %233 to ptr
+  %240 = load i64, ptr %239, align 8
+  %241 = mul nsw i64 %240, %238
+  %242 = add nsw i64 %237, %241
+  %243 = inttoptr i64 %242 to ptr
+  tail call void @llvm.prefetch.p0(ptr %243, i32 0, i32 3, i32 1)
+  %244 = add nsw i64 %218, -1
+  %245 = and i64 %244, %218
+  %246 = icmp eq i64 %245, 0
+  br i1 %246, label %88, label %217
+247:
+  %248 = load i64, ptr %1, align 8
+  %249 = icmp sgt i64 %248, 3
+  %250 = getelementptr i8, ptr %1, i64 432
+  %251 = load i64, ptr %250, align 8
+  %252 = icmp slt i64 %251, %248
+  %253 = select i1 %249, i1 true, i1 %252
+  br i1 %253, label %254, label %777
+254:
+  %255 = getelementptr i8, ptr %1, i64 432
+  %256 = load i64, ptr %8, align 8
+  %257 = load i64, ptr %6, align 8
+  %258 = getelementptr i8, ptr %1, i64 136
+  %259 = load i64, ptr %258, align 8
+  %260 = shl nsw i64 %248, 3
+  %261 = load i64, ptr %12, align 8
+  %262 = load i64, ptr %16, align 8
+  %263 = load i64, ptr %18, align 8
+  %264 = getelementptr i8, ptr %1, i64 88
+  %265 = load i64, ptr %264, align 8
+  br i1 %22, label %1790, label %681
+266:
+  %267 = phi i64 [ %270, %284 ], [ %270, %281 ], [ %270, %276 ], [ %679, %678 ]
+  %268 = icmp sgt i64 %271, 1
+  br i1 %268, label %269, label %1790
+269:
+  %270 = phi i64 [ %257, %688 ], [ %267, %266 ]
+  %271 = phi i64 [ %686, %688 ], [ %273, %266 ]
+  %272 = phi i64 [ 0, %688 ], [ %274, %266 ]
+  %273 = add nsw i64 %271, -1
+  %274 = add i64 %272, 60
+  %275 = tail call i64 @llvm.smin.i64(i64 %274, i64 %4)
+  br i1 %690, label %276, label %281
+276:
+  %277 = sub i64 %272, %275
+  %278 = icmp slt i64 %277, 0
+  br i1 %278, label %279, label %266
+279:
+  %280 = sub nsw i64 0, %277
+  br label %718
+281:
+  %282 = sub i64 %275, %272
+  %283 = icmp slt i64 %282, 1
+  br i1 %283, label %266, label %759
+284:
+  %285 = phi i64 [ %757, %718 ], [ %379, %372 ]
+  %286 = icmp eq i64 %285, 0
+  br i1 %286, label %266, label %381
 287:
-  %288 = phi i64 [ %318, %287 ], [ 0, %286 ]
-  %289 = phi i64 [ %317, %287 ], [ 0, %286 ]
-  %290 = shl nsw i64 %288, 3
-  %291 = add nsw i64 %290, %766
-  %292 = add nsw i64 %290, %769
-  %293 = inttoptr i64 %291 to ptr
-  %294 = load <4 x i64>, ptr %293, align 8
-  %295 = add i64 %291, 32
-  %296 = inttoptr i64 %295 to ptr
-  %297 = load <4 x i64>, ptr %296, align 8
-  %298 = add i64 %291, 64
-  %299 = inttoptr i64 %298 to ptr
-  %300 = load <4 x i64>, ptr %299, align 8
-  %301 = inttoptr i64 %292 to ptr
-  %302 = load <4 x i64>, ptr %301, align 8
-  %303 = add i64 %292, 32
-  %304 = inttoptr i64 %303 to ptr
-  %305 = load <4 x i64>, ptr %304, align 8
-  %306 = add i64 %292, 64
-  %307 = inttoptr i64 %306 to ptr
-  %308 = load <4 x i64>, ptr %307, align 8
-  %309 = icmp ne <4 x i64> %294, %302
-  %310 = icmp ne <4 x i64> %297, %305
-  %311 = or <4 x i1> %309, %310
-  %312 = icmp ne <4 x i64> %300, %308
-  %313 = or <4 x i1> %311, %312
-  %314 = bitcast <4 x i1> %313 to i4
-  %315 = icmp ne i4 %314, 0
-  %316 = zext i1 %315 to i64
-  %317 = or i64 %289, %316
-  %318 = add nuw nsw i64 %288, 12
-  %319 = icmp slt i64 %318, %694
-  br i1 %319, label %287, label %320
-320:
-  %321 = phi i64 [ 0, %286 ], [ %317, %287 ]
-  %322 = add nsw i64 %766, %696
-  %323 = add nsw i64 %769, %696
-  %324 = inttoptr i64 %322 to ptr
-  %325 = load <4 x i64>, ptr %324, align 8
-  %326 = add i64 %322, %700
-  %327 = inttoptr i64 %326 to ptr
-  %328 = load <4 x i64>, ptr %327, align 8
-  %329 = add i64 %322, %701
-  %330 = inttoptr i64 %329 to ptr
-  %331 = load <4 x i64>, ptr %330, align 8
-  %332 = inttoptr i64 %323 to ptr
-  %333 = load <4 x i64>, ptr %332, align 8
-  %334 = add i64 %323, %700
-  %335 = inttoptr i64 %334 to ptr
-  %336 = load <4 x i64>, ptr %335, align 8
-  %337 = add i64 %323, %701
-  %338 = inttoptr i64 %337 to ptr
-  %339 = load <4 x i64>, ptr %338, align 8
-  %340 = icmp ne <4 x i64> %325, %333
-  %341 = icmp ne <4 x i64> %328, %336
-  %342 = or <4 x i1> %340, %341
-  %343 = icmp ne <4 x i64> %331, %339
-  %344 = or <4 x i1> %342, %343
-  %345 = bitcast <4 x i1> %344 to i4
-  %346 = icmp ne i4 %345, 0
-  %347 = zext i1 %346 to i64
-  %348 = or i64 %321, %347
-  br label %371
-349:
-  br i1 %691, label %358, label %350
+  br i1 %697, label %288, label %321
+288:
+  %289 = phi i64 [ %319, %288 ], [ 0, %287 ]
+  %290 = phi i64 [ %318, %288 ], [ 0, %287 ]
+  %291 = shl nsw i64 %289, 3
+  %292 = add nsw i64 %291, %768
+  %293 = add nsw i64 %291, %771
+  %294 = inttoptr i64 %292 to ptr
+  %295 = load <4 x i64>, ptr %294, align 8
+  %296 = add i64 %292, 32
+  %297 = inttoptr i64 %296 to ptr
+  %298 = load <4 x i64>, ptr %297, align 8
+  %299 = add i64 %292, 64
+  %300 = inttoptr i64 %299 to ptr
+  %301 = load <4 x i64>, ptr %300, align 8
+  %302 = inttoptr i64 %293 to ptr
+  %303 = load <4 x i64>, ptr %302, align 8
+  %304 = add i64 %293, 32
+  %305 = inttoptr i64 %304 to ptr
+  %306 = load <4 x i64>, ptr %305, align 8
+  %307 = add i64 %293, 64
+  %308 = inttoptr i64 %307 to ptr
+  %309 = load <4 x i64>, ptr %308, align 8
+  %310 = icmp ne <4 x i64> %295, %303
+  %311 = icmp ne <4 x i64> %298, %306
+  %312 = or <4 x i1> %310, %311
+  %313 = icmp ne <4 x i64> %301, %309
+  %314 = or <4 x i1> %312, %313
+  %315 = bitcast <4 x i1> %314 to i4
+  %316 = icmp ne i4 %315, 0
+  %317 = zext i1 %316 to i64
+  %318 = or i64 %290, %317
+  %319 = add nuw nsw i64 %289, 12
+  %320 = icmp slt i64 %319, %696
+  br i1 %320, label %288, label %321
+321:
+  %322 = phi i64 [ 0, %287 ], [ %318, %288 ]
+  %323 = add nsw i64 %768, %698
+  %324 = add nsw i64 %771, %698
+  %325 = inttoptr i64 %323 to ptr
+  %326 = load <4 x i64>, ptr %325, align 8
+  %327 = add i64 %323, %702
+  %328 = inttoptr i64 %327 to ptr
+  %329 = load <4 x i64>, ptr %328, align 8
+  %330 = add i64 %323, %703
+  %331 = inttoptr i64 %330 to ptr
+  %332 = load <4 x i64>, ptr %331, align 8
+  %333 = inttoptr i64 %324 to ptr
+  %334 = load <4 x i64>, ptr %333, align 8
+  %335 = add i64 %324, %702
+  %336 = inttoptr i64 %335 to ptr
+  %337 = load <4 x i64>, ptr %336, align 8
+  %338 = add i64 %324, %703
+  %339 = inttoptr i64 %338 to ptr
+  %340 = load <4 x i64>, ptr %339, align 8
+  %341 = icmp ne <4 x i64> %326, %334
+  %342 = icmp ne <4 x i64> %329, %337
+  %343 = or <4 x i1> %341, %342
+  %344 = icmp ne <4 x i64> %332, %340
+  %345 = or <4 x i1> %343, %344
+  %346 = bitcast <4 x i1> %345 to i4
+  %347 = icmp ne i4 %346, 0
+  %348 = zext i1 %347 to i64
+  %349 = or i64 %322, %348
+  br label %372
 350:
-  %351 = inttoptr i64 %766 to ptr
-  %352 = load <2 x i64>, ptr %351, align 8
-  %353 = inttoptr i64 %769 to ptr
-  %354 = load <2 x i64>, ptr %353, align 8
-  %355 = icmp ne <2 x i64> %352, %354
-  %356 = bitcast <2 x i1> %355 to i2
-  %357 = zext i2 %356 to i64
-  br label %358
-358:
-  %359 = phi i64 [ %357, %350 ], [ 0, %349 ]
-  %360 = phi i64 [ 16, %350 ], [ 0, %349 ]
-  br i1 %693, label %371, label %361
-361:
-  %362 = add i64 %360, %766
-  %363 = inttoptr i64 %362 to ptr
-  %364 = load i64, ptr %363, align 8
-  %365 = add i64 %360, %769
-  %366 = inttoptr i64 %365 to ptr
-  %367 = load i64, ptr %366, align 8
-  %368 = icmp ne i64 %364, %367
-  %369 = zext i1 %368 to i64
-  %370 = or i64 %359, %369
-  br label %371
-371:
-  %372 = phi i64 [ %348, %320 ], [ %370, %361 ], [ %359, %358 ]
-  %373 = icmp ne i64 %372, 0
-  %374 = or i1 %767, %373
-  %375 = zext i1 %374 to i64
-  %376 = sub nsw i64 %760, %271
-  %377 = shl nuw i64 %375, %376
-  %378 = or i64 %377, %758
-  %379 = icmp samesign ugt i64 %759, 1
-  br i1 %379, label %757, label %283
-380:
-  %381 = phi i64 [ %386, %676 ], [ %284, %283 ]
-  %382 = phi i64 [ %677, %676 ], [ %269, %283 ]
-  %383 = tail call i64 @llvm.cttz.i64(i64 %381, i1 true)
-  %384 = add nsw i64 %383, %271
-  %385 = add nsw i64 %381, -1
-  %386 = and i64 %385, %381
-  %387 = shl i64 %384, 3
-  %388 = add i64 %387, %260
-  %389 = inttoptr i64 %388 to ptr
-  %390 = load i64, ptr %389, align 8
-  %391 = mul nsw i64 %384, %259
-  %392 = add nsw i64 %391, %2
-  %393 = add i64 %387, %262
-  %394 = inttoptr i64 %393 to ptr
-  %395 = load i64, ptr %394, align 8
-  %396 = inttoptr i64 %395 to ptr
-  %397 = load i64, ptr %396, align 8
-  %398 = icmp eq i64 %397, 0
-  br i1 %398, label %627, label %399
-399:
-  %400 = load i64, ptr %10, align 8
-  %401 = load i64, ptr %706, align 8
-  %402 = shl i64 64, %401
-  %403 = add nsw i64 %402, -1
-  %404 = sub nsw i64 64, %401
-  %405 = lshr i64 %390, %404
-  %406 = shl nsw i64 %405, 6
-  %407 = lshr i64 %390, 32
-  %408 = trunc nuw i64 %407 to i32
-  %409 = insertelement <8 x i32> poison, i32 %408, i64 0
-  %410 = shufflevector <8 x i32> %409, <8 x i32> poison, <8 x i32> zeroinitializer
-  %411 = inttoptr i64 %392 to ptr
-  br label %412
-412:
-  %413 = phi i64 [ %406, %399 ], [ %625, %623 ]
-  %414 = phi i64 [ 0, %399 ], [ %626, %623 ]
-  %415 = add nsw i64 %413, %400
-  %416 = inttoptr i64 %415 to ptr
-  %417 = load <16 x i32>, ptr %416, align 64
-  %418 = shufflevector <16 x i32> %417, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %419 = icmp eq <8 x i32> %418, %410
-  %420 = bitcast <8 x i1> %419 to i8
-  %421 = icmp eq i8 %420, 0
-  br i1 %421, label %610, label %422
-422:
-  %423 = zext i8 %420 to i64
-  %424 = load i64, ptr %20, align 8
-  br label %425
-425:
-  %426 = phi i64 [ %423, %422 ], [ %605, %603 ]
-  %427 = tail call i64 @llvm.cttz.i64(i64 %426, i1 true)
-  %428 = shl nuw nsw i64 %427, 3
-  %429 = add nsw i64 %428, %415
-  %430 = inttoptr i64 %429 to ptr
-  %431 = load i64, ptr %430, align 8
-  %432 = and i64 %431, 4294967295
-  %433 = add nsw i64 %432, -1
-  %434 = icmp sgt i64 %432, %424
-  br i1 %434, label %435, label %542
-435:
-  %436 = load i64, ptr %8, align 8
-  %437 = load i64, ptr %1, align 8
-  %438 = shl nsw i64 %433, 3
-  %439 = mul i64 %438, %437
-  %440 = add nsw i64 %439, %436
-  %441 = load i64, ptr %254, align 8
-  %442 = icmp sgt i64 %441, 3
-  br i1 %442, label %443, label %514
-443:
-  %444 = tail call i64 @llvm.usub.sat.i64(i64 %441, i64 12)
-  %445 = icmp ult i64 %441, 13
-  br i1 %445, label %479, label %446
-446:
-  %447 = phi i64 [ %477, %446 ], [ 0, %443 ]
-  %448 = phi i64 [ %476, %446 ], [ 0, %443 ]
-  %449 = shl nsw i64 %447, 3
-  %450 = add nsw i64 %449, %440
-  %451 = add nsw i64 %449, %392
-  %452 = inttoptr i64 %450 to ptr
-  %453 = load <4 x i64>, ptr %452, align 8
-  %454 = add i64 %450, 32
-  %455 = inttoptr i64 %454 to ptr
-  %456 = load <4 x i64>, ptr %455, align 8
-  %457 = add i64 %450, 64
-  %458 = inttoptr i64 %457 to ptr
-  %459 = load <4 x i64>, ptr %458, align 8
-  %460 = inttoptr i64 %451 to ptr
-  %461 = load <4 x i64>, ptr %460, align 8
-  %462 = add i64 %451, 32
-  %463 = inttoptr i64 %462 to ptr
-  %464 = load <4 x i64>, ptr %463, align 8
-  %465 = add i64 %451, 64
-  %466 = inttoptr i64 %465 to ptr
-  %467 = load <4 x i64>, ptr %466, align 8
-  %468 = icmp ne <4 x i64> %453, %461
-  %469 = icmp ne <4 x i64> %456, %464
-  %470 = or <4 x i1> %468, %469
-  %471 = icmp ne <4 x i64> %459, %467
-  %472 = or <4 x i1> %470, %471
-  %473 = bitcast <4 x i1> %472 to i4
-  %474 = icmp ne i4 %473, 0
-  %475 = zext i1 %474 to i64
-  %476 = or i64 %448, %475
-  %477 = add nuw nsw i64 %447, 12
-  %478 = icmp slt i64 %477, %444
-  br i1 %478, label %446, label %479
-479:
-  %480 = phi i64 [ 0, %443 ], [ %476, %446 ]
-  %481 = shl nsw i64 %444, 3
-  %482 = add nsw i64 %440, %481
-  %483 = add nsw i64 %481, %392
-  %484 = sub nsw i64 %441, %444
-  %485 = add nsw i64 %484, -4
-  %486 = inttoptr i64 %482 to ptr
-  %487 = load <4 x i64>, ptr %486, align 8
-  %488 = shl i64 %485, 2
-  %489 = and i64 %488, -8
-  %490 = add i64 %489, %482
-  %491 = inttoptr i64 %490 to ptr
-  %492 = load <4 x i64>, ptr %491, align 8
-  %493 = shl i64 %485, 3
-  %494 = add i64 %493, %482
-  %495 = inttoptr i64 %494 to ptr
-  %496 = load <4 x i64>, ptr %495, align 8
-  %497 = inttoptr i64 %483 to ptr
-  %498 = load <4 x i64>, ptr %497, align 8
-  %499 = add i64 %489, %483
-  %500 = inttoptr i64 %499 to ptr
-  %501 = load <4 x i64>, ptr %500, align 8
-  %502 = add i64 %493, %483
-  %503 = inttoptr i64 %502 to ptr
-  %504 = load <4 x i64>, ptr %503, align 8
-  %505 = icmp ne <4 x i64> %487, %498
-  %506 = icmp ne <4 x i64> %492, %501
-  %507 = or <4 x i1> %505, %506
-  %508 = icmp ne <4 x i64> %496, %504
-  %509 = or <4 x i1> %507, %508
-  %510 = bitcast <4 x i1> %509 to i4
-  %511 = icmp ne i4 %510, 0
-  %512 = zext i1 %511 to i64
-  %513 = or i64 %480, %512
-  br label %539
-514:
-  %515 = and i64 %441, 2
-  %516 = icmp eq i64 %515, 0
-  br i1 %516, label %524, label %517
-517:
-  %518 = inttoptr i64 %440 to ptr
-  %519 = load <2 x i64>, ptr %518, align 8
-  %520 = load <2 x i64>, ptr %411, align 8
-  %521 = icmp ne <2 x i64> %519, %520
-  %522 = bitcast <2 x i1> %521 to i2
-  %523 = zext i2 %522 to i64
-  br label %524
-524:
-  %525 = phi i64 [ %523, %517 ], [ 0, %514 ]
-  %526 = phi i64 [ 16, %517 ], [ 0, %514 ]
-  %527 = and i64 %441, 1
-  %528 = icmp eq i64 %527, 0
-  br i1 %528, label %539, label %529
-529:
-  %530 = add i64 %526, %440
-  %531 = inttoptr i64 %530 to ptr
-  %532 = load i64, ptr %531, align 8
-  %533 = add i64 %526, %392
-  %534 = inttoptr i64 %533 to ptr
-  %535 = load i64, ptr %534, align 8
-  %536 = icmp ne i64 %532, %535
-  %537 = zext i1 %536 to i64
-  %538 = or i64 %525, %537
-  br label %539
-539:
-  %540 = phi i64 [ %513, %479 ], [ %538, %529 ], [ %525, %524 ]
-  %541 = icmp eq i64 %540, 0
-  br i1 %541, label %770, label %603
-542:
-  %543 = load i64, ptr %707, align 8
-  %544 = add nsw i64 %543, 1
-  store i64 %544, ptr %707, align 8
-  %545 = load i64, ptr %708, align 8
-  %546 = load i64, ptr %254, align 8
-  %547 = inttoptr i64 %545 to ptr
-  %548 = load i64, ptr %547, align 8
-  %549 = ashr i64 %433, %548
-  %550 = shl nsw i64 %549, 3
-  %551 = add i64 %545, 16
-  %552 = add i64 %551, %550
-  %553 = inttoptr i64 %552 to ptr
-  %554 = load i64, ptr %553, align 8
-  %555 = add i64 %554, 8
-  %556 = inttoptr i64 %555 to ptr
-  %557 = load i64, ptr %556, align 8
-  %558 = add nsw i64 %557, %554
-  %559 = shl nsw i64 -1, %548
-  %560 = xor i64 %559, -1
-  %561 = and i64 %433, %560
-  %562 = inttoptr i64 %554 to ptr
-  %563 = load i64, ptr %562, align 8
-  %564 = mul nsw i64 %563, %561
-  %565 = add nsw i64 %558, %564
-  %566 = icmp slt i64 %546, 1
-  br i1 %566, label %770, label %567
-567:
-  %568 = add i64 %554, 16
-  br label %569
-569:
-  %570 = phi i64 [ 0, %567 ], [ %599, %569 ]
-  %571 = phi i64 [ 0, %567 ], [ %572, %569 ]
-  %572 = add nuw nsw i64 %571, 1
-  %573 = shl i64 %571, 3
-  %574 = add i64 %568, %573
-  %575 = inttoptr i64 %574 to ptr
-  %576 = load i64, ptr %575, align 8
-  %577 = and i64 %576, 15
-  %578 = lshr i64 %576, 4
-  %579 = lshr i64 %576, 7
-  %580 = and i64 %579, 33554431
-  %581 = add nsw i64 %565, %580
-  %582 = inttoptr i64 %581 to ptr
-  %583 = load i64, ptr %582, align 1
-  %584 = and i64 %578, 7
-  %585 = ashr i64 %583, %584
-  %586 = shl nsw i64 -1, %577
-  %587 = xor i64 %586, -1
-  %588 = and i64 %585, %587
-  %589 = ashr i64 %576, 32
-  %590 = add nsw i64 %588, %589
-  %591 = shl nsw i64 %590, 3
-  %592 = add i64 %591, %554
-  %593 = inttoptr i64 %592 to ptr
-  %594 = load i64, ptr %593, align 8
-  %595 = add i64 %573, %392
-  %596 = inttoptr i64 %595 to ptr
-  %597 = load i64, ptr %596, align 8
-  %598 = xor i64 %597, %594
-  %599 = or i64 %598, %570
-  %600 = icmp eq i64 %572, %546
-  br i1 %600, label %601, label %569
-601:
-  %602 = icmp eq i64 %599, 0
-  br i1 %602, label %770, label %603
+  br i1 %693, label %359, label %351
+351:
+  %352 = inttoptr i64 %768 to ptr
+  %353 = load <2 x i64>, ptr %352, align 8
+  %354 = inttoptr i64 %771 to ptr
+  %355 = load <2 x i64>, ptr %354, align 8
+  %356 = icmp ne <2 x i64> %353, %355
+  %357 = bitcast <2 x i1> %356 to i2
+  %358 = zext i2 %357 to i64
+  br label %359
+359:
+  %360 = phi i64 [ %358, %351 ], [ 0, %350 ]
+  %361 = phi i64 [ 16, %351 ], [ 0, %350 ]
+  br i1 %695, label %372, label %362
+362:
+  %363 = add i64 %361, %768
+  %364 = inttoptr i64 %363 to ptr
+  %365 = load i64, ptr %364, align 8
+  %366 = add i64 %361, %771
+  %367 = inttoptr i64 %366 to ptr
+  %368 = load i64, ptr %367, align 8
+  %369 = icmp ne i64 %365, %368
+  %370 = zext i1 %369 to i64
+  %371 = or i64 %360, %370
+  br label %372
+372:
+  %373 = phi i64 [ %349, %321 ], [ %371, %362 ], [ %360, %359 ]
+  %374 = icmp ne i64 %373, 0
+  %375 = or i1 %769, %374
+  %376 = zext i1 %375 to i64
+  %377 = sub nsw i64 %762, %272
+  %378 = shl nuw i64 %376, %377
+  %379 = or i64 %378, %760
+  %380 = icmp samesign ugt i64 %761, 1
+  br i1 %380, label %759, label %284
+381:
+  %382 = phi i64 [ %387, %678 ], [ %285, %284 ]
+  %383 = phi i64 [ %679, %678 ], [ %270, %284 ]
+  %384 = tail call i64 @llvm.cttz.i64(i64 %382, i1 true)
+  %385 = add nsw i64 %384, %272
+  %386 = add nsw i64 %382, -1
+  %387 = and i64 %386, %382
+  %388 = shl i64 %385, 3
+  %389 = add i64 %388, %261
+  %390 = inttoptr i64 %389 to ptr
+  %391 = load i64, ptr %390, align 8
+  %392 = mul nsw i64 %385, %260
+  %393 = add nsw i64 %392, %2
+  %394 = add i64 %388, %263
+  %395 = inttoptr i64 %394 to ptr
+  %396 = load i64, ptr %395, align 8
+  %397 = inttoptr i64 %396 to ptr
+  %398 = load i64, ptr %397, align 8
+  %399 = icmp eq i64 %398, 0
+  br i1 %399, label %629, label %400
+400:
+  %401 = load i64, ptr %10, align 8
+  %402 = load i64, ptr %708, align 8
+  %403 = shl i64 64, %402
+  %404 = add nsw i64 %403, -1
+  %405 = sub nsw i64 64, %402
+  %406 = lshr i64 %391, %405
+  %407 = shl nsw i64 %406, 6
+  %408 = lshr i64 %391, 32
+  %409 = trunc nuw i64 %408 to i32
+  %410 = insertelement <8 x i32> poison, i32 %409, i64 0
+  %411 = shufflevector <8 x i32> %410, <8 x i32> poison, <8 x i32> zeroinitializer
+  %412 = inttoptr i64 %393 to ptr
+  br label %413
+413:
+  %414 = phi i64 [ %407, %400 ], [ %627, %625 ]
+  %415 = phi i64 [ 0, %400 ], [ %628, %625 ]
+  %416 = add nsw i64 %414, %401
+  %417 = inttoptr i64 %416 to ptr
+  %418 = load <16 x i32>, ptr %417, align 64
+  %419 = shufflevector <16 x i32> %418, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %420 = icmp eq <8 x i32> %419, %411
+  %421 = bitcast <8 x i1> %420 to i8
+  %422 = icmp eq i8 %421, 0
+  br i1 %422, label %612, label %423
+423:
+  %424 = zext i8 %421 to i64
+  %425 = load i64, ptr %20, align 8
+  br label %426
+426:
+  %427 = phi i64 [ %424, %423 ], [ %607, %605 ]
+  %428 = tail call i64 @llvm.cttz.i64(i64 %427, i1 true)
+  %429 = shl nuw nsw i64 %428, 3
+  %430 = add nsw i64 %429, %416
+  %431 = inttoptr i64 %430 to ptr
+  %432 = load i64, ptr %431, align 8
+  %433 = and i64 %432, 4294967295
+  %434 = add nsw i64 %433, -1
+  %435 = icmp sgt i64 %433, %425
+  br i1 %435, label %436, label %543
+436:
+  %437 = load i64, ptr %8, align 8
+  %438 = load i64, ptr %1, align 8
+  %439 = shl nsw i64 %434, 3
+  %440 = mul i64 %439, %438
+  %441 = add nsw i64 %440, %437
+  %442 = load i64, ptr %255, align 8
+  %443 = icmp sgt i64 %442, 3
+  br i1 %443, label %444, label %515
+444:
+  %445 = tail call i64 @llvm.usub.sat.i64(i64 %442, i64 12)
+  %446 = icmp ult i64 %442, 13
+  br i1 %446, label %480, label %447
+447:
+  %448 = phi i64 [ %478, %447 ], [ 0, %444 ]
+  %449 = phi i64 [ %477, %447 ], [ 0, %444 ]
+  %450 = shl nsw i64 %448, 3
+  %451 = add nsw i64 %450, %441
+  %452 = add nsw i64 %450, %393
+  %453 = inttoptr i64 %451 to ptr
+  %454 = load <4 x i64>, ptr %453, align 8
+  %455 = add i64 %451, 32
+  %456 = inttoptr i64 %455 to ptr
+  %457 = load <4 x i64>, ptr %456, align 8
+  %458 = add i64 %451, 64
+  %459 = inttoptr i64 %458 to ptr
+  %460 = load <4 x i64>, ptr %459, align 8
+  %461 = inttoptr i64 %452 to ptr
+  %462 = load <4 x i64>, ptr %461, align 8
+  %463 = add i64 %452, 32
+  %464 = inttoptr i64 %463 to ptr
+  %465 = load <4 x i64>, ptr %464, align 8
+  %466 = add i64 %452, 64
+  %467 = inttoptr i64 %466 to ptr
+  %468 = load <4 x i64>, ptr %467, align 8
+  %469 = icmp ne <4 x i64> %454, %462
+  %470 = icmp ne <4 x i64> %457, %465
+  %471 = or <4 x i1> %469, %470
+  %472 = icmp ne <4 x i64> %460, %468
+  %473 = or <4 x i1> %471, %472
+  %474 = bitcast <4 x i1> %473 to i4
+  %475 = icmp ne i4 %474, 0
+  %476 = zext i1 %475 to i64
+  %477 = or i64 %449, %476
+  %478 = add nuw nsw i64 %448, 12
+  %479 = icmp slt i64 %478, %445
+  br i1 %479, label %447, label %480
+480:
+  %481 = phi i64 [ 0, %444 ], [ %477, %447 ]
+  %482 = shl nsw i64 %445, 3
+  %483 = add nsw i64 %441, %482
+  %484 = add nsw i64 %482, %393
+  %485 = sub nsw i64 %442, %445
+  %486 = add nsw i64 %485, -4
+  %487 = inttoptr i64 %483 to ptr
+  %488 = load <4 x i64>, ptr %487, align 8
+  %489 = shl i64 %486, 2
+  %490 = and i64 %489, -8
+  %491 = add i64 %490, %483
+  %492 = inttoptr i64 %491 to ptr
+  %493 = load <4 x i64>, ptr %492, align 8
+  %494 = shl i64 %486, 3
+  %495 = add i64 %494, %483
+  %496 = inttoptr i64 %495 to ptr
+  %497 = load <4 x i64>, ptr %496, align 8
+  %498 = inttoptr i64 %484 to ptr
+  %499 = load <4 x i64>, ptr %498, align 8
+  %500 = add i64 %490, %484
+  %501 = inttoptr i64 %500 to ptr
+  %502 = load <4 x i64>, ptr %501, align 8
+  %503 = add i64 %494, %484
+  %504 = inttoptr i64 %503 to ptr
+  %505 = load <4 x i64>, ptr %504, align 8
+  %506 = icmp ne <4 x i64> %488, %499
+  %507 = icmp ne <4 x i64> %493, %502
+  %508 = or <4 x i1> %506, %507
+  %509 = icmp ne <4 x i64> %497, %505
+  %510 = or <4 x i1> %508, %509
+  %511 = bitcast <4 x i1> %510 to i4
+  %512 = icmp ne i4 %511, 0
+  %513 = zext i1 %512 to i64
+  %514 = or i64 %481, %513
+  br label %540
+515:
+  %516 = and i64 %442, 2
+  %517 = icmp eq i64 %516, 0
+  br i1 %517, label %525, label %518
+518:
+  %519 = inttoptr i64 %441 to ptr
+  %520 = load <2 x i64>, ptr %519, align 8
+  %521 = load <2 x i64>, ptr %412, align 8
+  %522 = icmp ne <2 x i64> %520, %521
+  %523 = bitcast <2 x i1> %522 to i2
+  %524 = zext i2 %523 to i64
+  br label %525
+525:
+  %526 = phi i64 [ %524, %518 ], [ 0, %515 ]
+  %527 = phi i64 [ 16, %518 ], [ 0, %515 ]
+  %528 = and i64 %442, 1
+  %529 = icmp eq i64 %528, 0
+  br i1 %529, label %540, label %530
+530:
+  %531 = add i64 %527, %441
+  %532 = inttoptr i64 %531 to ptr
+  %533 = load i64, ptr %532, align 8
+  %534 = add i64 %527, %393
+  %535 = inttoptr i64 %534 to ptr
+  %536 = load i64, ptr %535, align 8
+  %537 = icmp ne i64 %533, %536
+  %538 = zext i1 %537 to i64
+  %539 = or i64 %526, %538
+  br label %540
+540:
+  %541 = phi i64 [ %514, %480 ], [ %539, %530 ], [ %526, %525 ]
+  %542 = icmp eq i64 %541, 0
+  br i1 %542, label %772, label %605
+543:
+  %544 = load i64, ptr %709, align 8
+  %545 = add nsw i64 %544, 1
+  store i64 %545, ptr %709, align 8
+  %546 = load i64, ptr %710, align 8
+  %547 = load i64, ptr %255, align 8
+  %548 = inttoptr i64 %546 to ptr
+  %549 = load i64, ptr %548, align 8
+  %550 = ashr i64 %434, %549
+  %551 = shl nsw i64 %550, 3
+  %552 = add i64 %546, 16
+  %553 = add i64 %552, %551
+  %554 = inttoptr i64 %553 to ptr
+  %555 = load i64, ptr %554, align 8
+  %556 = add i64 %555, 8
+  %557 = inttoptr i64 %556 to ptr
+  %558 = load i64, ptr %557, align 8
+  %559 = add nsw i64 %558, %555
+  %560 = shl nsw i64 -1, %549
+  %561 = xor i64 %560, -1
+  %562 = and i64 %434, %561
+  %563 = inttoptr i64 %555 to ptr
+  %564 = load i64, ptr %563, align 8
+  %565 = mul nsw i64 %564, %562
+  %566 = add nsw i64 %559, %565
+  %567 = icmp slt i64 %547, 1
+  br i1 %567, label %772, label %568
+568:
+  %569 = add i64 %555, 16
+  br label %570
+570:
+  %571 = phi i64 [ 0, %568 ], [ %601, %570 ]
+  %572 = phi i64 [ 0, %568 ], [ %573, %570 ]
+  %573 = add nuw nsw i64 %572, 1
+  %574 = shl i64 %572, 3
+  %575 = add i64 %569, %574
+  %576 = inttoptr i64 %575 to ptr
+  %577 = load i64, ptr %576, align 8
+  %578 = and i64 %577, 15
+  %579 = lshr i64 %577, 4
+  %580 = shl nsw i64 -1, %578
+  %581 = xor i64 %580, -1
+  %582 = ashr i64 %577, 29
+  %583 = and i64 %582, -8
+  %584 = add nsw i64 %583, %555
+  %585 = lshr i64 %577, 7
+  %586 = and i64 %585, 33554431
+  %587 = add nsw i64 %566, %586
+  %588 = inttoptr i64 %587 to ptr
+  %589 = load i64, ptr %588, align 1
+  %590 = and i64 %579, 7
+  %591 = ashr i64 %589, %590
+  %592 = and i64 %591, %581
+  %593 = shl nuw nsw i64 %592, 3
+  %594 = add i64 %584, %593
+  %595 = inttoptr i64 %594 to ptr
+  %596 = load i64, ptr %595, align 8
+  %597 = add i64 %574, %393
+  %598 = inttoptr i64 %597 to ptr
+  %599 = load i64, ptr %598, align 8
+  %600 = xor i64 %599, %596
+  %601 = or i64 %600, %571
+  %602 = icmp eq i64 %573, %547
+  br i1 %602, label %603, label %570
 603:
-  %604 = add nsw i64 %426, -1
-  %605 = and i64 %604, %426
-  %606 = icmp eq i64 %605, 0
-  br i1 %606, label %607, label %425
-607:
-  %608 = load <16 x i32>, ptr %416, align 64
-  %609 = shufflevector <16 x i32> %608, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %610
-610:
-  %611 = phi <8 x i32> [ %609, %607 ], [ %418, %412 ]
-  %612 = icmp eq <8 x i32> %611, zeroinitializer
-  %613 = bitcast <8 x i1> %612 to i8
-  %614 = icmp eq i8 %613, 0
-  br i1 %614, label %623, label %615
-615:
-  %616 = load i64, ptr %709, align 8
-  %617 = tail call i64 @llvm.smax.i64(i64 %414, i64 %616)
-  store i64 %617, ptr %709, align 8
-  %618 = tail call i8 @llvm.cttz.i8(i8 %613, i1 true)
-  %619 = shl nuw nsw i8 %618, 3
-  %620 = zext nneg i8 %619 to i64
-  %621 = add nsw i64 %415, %620
-  %622 = inttoptr i64 %621 to ptr
-  br label %770
-623:
-  %624 = add nsw i64 %413, 64
-  %625 = and i64 %624, %403
-  %626 = add nuw nsw i64 %414, 1
-  br label %412
-627:
-  %628 = phi i64 [ %772, %770 ], [ %395, %380 ]
-  %629 = icmp eq i64 %382, %258
-  br i1 %629, label %630, label %631
-630:
-  store i64 1, ptr %715, align 8
-  br label %676
-631:
-  %632 = mul nsw i64 %382, %259
-  %633 = add nsw i64 %632, %255
-  br i1 %710, label %645, label %634
-634:
-  %635 = phi i64 [ %643, %634 ], [ 4, %631 ]
-  %636 = phi i64 [ %635, %634 ], [ 0, %631 ]
-  %637 = shl nsw i64 %636, 3
-  %638 = add nsw i64 %637, %392
-  %639 = add nsw i64 %637, %633
-  %640 = inttoptr i64 %638 to ptr
-  %641 = load <4 x i64>, ptr %640, align 8
-  %642 = inttoptr i64 %639 to ptr
-  store <4 x i64> %641, ptr %642, align 8
-  %643 = add nuw nsw i64 %635, 4
-  %644 = icmp sgt i64 %643, %247
-  br i1 %644, label %645, label %634
-645:
-  %646 = phi i64 [ 0, %631 ], [ %635, %634 ]
-  br i1 %712, label %655, label %647
+  %604 = icmp eq i64 %601, 0
+  br i1 %604, label %772, label %605
+605:
+  %606 = add nsw i64 %427, -1
+  %607 = and i64 %606, %427
+  %608 = icmp eq i64 %607, 0
+  br i1 %608, label %609, label %426
+609:
+  %610 = load <16 x i32>, ptr %417, align 64
+  %611 = shufflevector <16 x i32> %610, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %612
+612:
+  %613 = phi <8 x i32> [ %611, %609 ], [ %419, %413 ]
+  %614 = icmp eq <8 x i32> %613, zeroinitializer
+  %615 = bitcast <8 x i1> %614 to i8
+  %616 = icmp eq i8 %615, 0
+  br i1 %616, label %625, label %617
+617:
+  %618 = load i64, ptr %711, align 8
+  %619 = tail call i64 @llvm.smax.i64(i64 %415, i64 %618)
+  store i64 %619, ptr %711, align 8
+  %620 = tail call i8 @llvm.cttz.i8(i8 %615, i1 true)
+  %621 = shl nuw nsw i8 %620, 3
+  %622 = zext nneg i8 %621 to i64
+  %623 = add nsw i64 %416, %622
+  %624 = inttoptr i64 %623 to ptr
+  br label %772
+625:
+  %626 = add nsw i64 %414, 64
+  %627 = and i64 %626, %404
+  %628 = add nuw nsw i64 %415, 1
+  br label %413
+629:
+  %630 = phi i64 [ %774, %772 ], [ %396, %381 ]
+  %631 = icmp eq i64 %383, %259
+  br i1 %631, label %632, label %633
+632:
+  store i64 1, ptr %717, align 8
+  br label %678
+633:
+  %634 = mul nsw i64 %383, %260
+  %635 = add nsw i64 %634, %256
+  br i1 %712, label %647, label %636
+636:
+  %637 = phi i64 [ %645, %636 ], [ 4, %633 ]
+  %638 = phi i64 [ %637, %636 ], [ 0, %633 ]
+  %639 = shl nsw i64 %638, 3
+  %640 = add nsw i64 %639, %393
+  %641 = add nsw i64 %639, %635
+  %642 = inttoptr i64 %640 to ptr
+  %643 = load <4 x i64>, ptr %642, align 8
+  %644 = inttoptr i64 %641 to ptr
+  store <4 x i64> %643, ptr %644, align 8
+  %645 = add nuw nsw i64 %637, 4
+  %646 = icmp sgt i64 %645, %248
+  br i1 %646, label %647, label %636
 647:
-  %648 = shl nsw i64 %646, 3
-  %649 = add nsw i64 %648, %392
-  %650 = add nsw i64 %648, %633
-  %651 = inttoptr i64 %649 to ptr
-  %652 = load <2 x i64>, ptr %651, align 8
-  %653 = inttoptr i64 %650 to ptr
-  store <2 x i64> %652, ptr %653, align 8
-  %654 = or disjoint i64 %646, 2
-  br label %655
-655:
-  %656 = phi i64 [ %654, %647 ], [ %646, %645 ]
-  br i1 %714, label %664, label %657
+  %648 = phi i64 [ 0, %633 ], [ %637, %636 ]
+  br i1 %714, label %657, label %649
+649:
+  %650 = shl nsw i64 %648, 3
+  %651 = add nsw i64 %650, %393
+  %652 = add nsw i64 %650, %635
+  %653 = inttoptr i64 %651 to ptr
+  %654 = load <2 x i64>, ptr %653, align 8
+  %655 = inttoptr i64 %652 to ptr
+  store <2 x i64> %654, ptr %655, align 8
+  %656 = or disjoint i64 %648, 2
+  br label %657
 657:
-  %658 = shl i64 %656, 3
-  %659 = add i64 %658, %392
-  %660 = inttoptr i64 %659 to ptr
-  %661 = load i64, ptr %660, align 8
-  %662 = add i64 %658, %633
-  %663 = inttoptr i64 %662 to ptr
-  store i64 %661, ptr %663, align 8
-  br label %664
-664:
-  %665 = shl i64 %384, 2
-  %666 = add i64 %665, %3
-  %667 = inttoptr i64 %666 to ptr
-  %668 = load i32, ptr %667, align 4
-  %669 = shl i64 %382, 2
-  %670 = add i64 %669, %264
-  %671 = inttoptr i64 %670 to ptr
-  store i32 %668, ptr %671, align 4
-  %672 = add nsw i64 %382, 1
-  %673 = and i64 %390, -4294967296
-  %674 = or i64 %673, %672
-  %675 = inttoptr i64 %628 to ptr
-  store i64 %674, ptr %675, align 8
-  br label %676
-676:
-  %677 = phi i64 [ %672, %664 ], [ %258, %630 ], [ %382, %770 ]
-  %678 = icmp eq i64 %386, 0
-  br i1 %678, label %265, label %380
-679:
-  %680 = urem i64 %4, 60
-  %681 = icmp ne i64 %680, 0
-  %682 = udiv i64 %4, 60
-  %683 = zext i1 %681 to i64
-  %684 = add nuw nsw i64 %682, %683
-  %685 = icmp eq i64 %684, 0
-  br i1 %685, label %1785, label %686
-686:
-  %687 = add i64 %250, -5
-  %688 = icmp ult i64 %687, 8
-  %689 = icmp sgt i64 %250, 3
-  %690 = and i64 %250, 2
-  %691 = icmp eq i64 %690, 0
-  %692 = and i64 %250, 1
+  %658 = phi i64 [ %656, %649 ], [ %648, %647 ]
+  br i1 %716, label %666, label %659
+659:
+  %660 = shl i64 %658, 3
+  %661 = add i64 %660, %393
+  %662 = inttoptr i64 %661 to ptr
+  %663 = load i64, ptr %662, align 8
+  %664 = add i64 %660, %635
+  %665 = inttoptr i64 %664 to ptr
+  store i64 %663, ptr %665, align 8
+  br label %666
+666:
+  %667 = shl i64 %385, 2
+  %668 = add i64 %667, %3
+  %669 = inttoptr i64 %668 to ptr
+  %670 = load i32, ptr %669, align 4
+  %671 = shl i64 %383, 2
+  %672 = add i64 %671, %265
+  %673 = inttoptr i64 %672 to ptr
+  store i32 %670, ptr %673, align 4
+  %674 = add nsw i64 %383, 1
+  %675 = and i64 %391, -4294967296
+  %676 = or i64 %675, %674
+  %677 = inttoptr i64 %630 to ptr
+  store i64 %676, ptr %677, align 8
+  br label %678
+678:
+  %679 = phi i64 [ %674, %666 ], [ %259, %632 ], [ %383, %772 ]
+  %680 = icmp eq i64 %387, 0
+  br i1 %680, label %266, label %381
+681:
+  %682 = urem i64 %4, 60
+  %683 = icmp ne i64 %682, 0
+  %684 = udiv i64 %4, 60
+  %685 = zext i1 %683 to i64
+  %686 = add nuw nsw i64 %684, %685
+  %687 = icmp eq i64 %686, 0
+  br i1 %687, label %1790, label %688
+688:
+  %689 = add i64 %251, -5
+  %690 = icmp ult i64 %689, 8
+  %691 = icmp sgt i64 %251, 3
+  %692 = and i64 %251, 2
   %693 = icmp eq i64 %692, 0
-  %694 = tail call i64 @llvm.usub.sat.i64(i64 %250, i64 12)
-  %695 = icmp sgt i64 %694, 0
-  %696 = shl nsw i64 %694, 3
-  %697 = sub nsw i64 %250, %694
-  %698 = add nsw i64 %697, -4
-  %699 = shl i64 %698, 2
-  %700 = and i64 %699, -8
-  %701 = shl i64 %698, 3
-  %702 = add nsw i64 %250, -4
-  %703 = shl nuw nsw i64 %702, 2
-  %704 = and i64 %703, 9223372036854775800
-  %705 = shl nuw nsw i64 %702, 3
-  %706 = getelementptr i8, ptr %1, i64 104
-  %707 = getelementptr i8, ptr %1, i64 160
-  %708 = getelementptr i8, ptr %1, i64 80
-  %709 = getelementptr i8, ptr %1, i64 152
-  %710 = icmp slt i64 %247, 4
-  %711 = and i64 %247, 2
-  %712 = icmp eq i64 %711, 0
-  %713 = and i64 %247, 1
+  %694 = and i64 %251, 1
+  %695 = icmp eq i64 %694, 0
+  %696 = tail call i64 @llvm.usub.sat.i64(i64 %251, i64 12)
+  %697 = icmp sgt i64 %696, 0
+  %698 = shl nsw i64 %696, 3
+  %699 = sub nsw i64 %251, %696
+  %700 = add nsw i64 %699, -4
+  %701 = shl i64 %700, 2
+  %702 = and i64 %701, -8
+  %703 = shl i64 %700, 3
+  %704 = add nsw i64 %251, -4
+  %705 = shl nuw nsw i64 %704, 2
+  %706 = and i64 %705, 9223372036854775800
+  %707 = shl nuw nsw i64 %704, 3
+  %708 = getelementptr i8, ptr %1, i64 104
+  %709 = getelementptr i8, ptr %1, i64 160
+  %710 = getelementptr i8, ptr %1, i64 80
+  %711 = getelementptr i8, ptr %1, i64 152
+  %712 = icmp slt i64 %248, 4
+  %713 = and i64 %248, 2
   %714 = icmp eq i64 %713, 0
-  %715 = getelementptr i8, ptr %1, i64 144
-  br label %268
-716:
-  %717 = phi i64 [ %755, %716 ], [ 0, %278 ]
-  %718 = phi i64 [ %721, %716 ], [ %279, %278 ]
-  %719 = phi i64 [ %720, %716 ], [ %274, %278 ]
-  %720 = add i64 %719, -1
-  %721 = add nsw i64 %718, -1
-  %722 = shl i64 %720, 3
-  %723 = add i64 %722, %261
-  %724 = inttoptr i64 %723 to ptr
-  %725 = load i64, ptr %724, align 8
-  %726 = icmp eq i64 %725, %255
-  %727 = mul nsw i64 %720, %259
-  %728 = add nsw i64 %727, %2
-  %729 = inttoptr i64 %725 to ptr
-  %730 = load <4 x i64>, ptr %729, align 8
-  %731 = add i64 %725, %704
-  %732 = inttoptr i64 %731 to ptr
-  %733 = load <4 x i64>, ptr %732, align 8
-  %734 = add i64 %725, %705
-  %735 = inttoptr i64 %734 to ptr
-  %736 = load <4 x i64>, ptr %735, align 8
-  %737 = inttoptr i64 %728 to ptr
+  %715 = and i64 %248, 1
+  %716 = icmp eq i64 %715, 0
+  %717 = getelementptr i8, ptr %1, i64 144
+  br label %269
+718:
+  %719 = phi i64 [ %757, %718 ], [ 0, %279 ]
+  %720 = phi i64 [ %723, %718 ], [ %280, %279 ]
+  %721 = phi i64 [ %722, %718 ], [ %275, %279 ]
+  %722 = add i64 %721, -1
+  %723 = add nsw i64 %720, -1
+  %724 = shl i64 %722, 3
+  %725 = add i64 %724, %262
+  %726 = inttoptr i64 %725 to ptr
+  %727 = load i64, ptr %726, align 8
+  %728 = icmp eq i64 %727, %256
+  %729 = mul nsw i64 %722, %260
+  %730 = add nsw i64 %729, %2
+  %731 = inttoptr i64 %727 to ptr
+  %732 = load <4 x i64>, ptr %731, align 8
+  %733 = add i64 %727, %706
+  %734 = inttoptr i64 %733 to ptr
+  %735 = load <4 x i64>, ptr %734, align 8
+  %736 = add i64 %727, %707
+  %737 = inttoptr i64 %736 to ptr
   %738 = load <4 x i64>, ptr %737, align 8
-  %739 = add i64 %728, %704
-  %740 = inttoptr i64 %739 to ptr
-  %741 = load <4 x i64>, ptr %740, align 8
-  %742 = add i64 %728, %705
-  %743 = inttoptr i64 %742 to ptr
-  %744 = load <4 x i64>, ptr %743, align 8
-  %745 = icmp ne <4 x i64> %730, %738
-  %746 = icmp ne <4 x i64> %733, %741
-  %747 = or <4 x i1> %745, %746
-  %748 = icmp ne <4 x i64> %736, %744
+  %739 = inttoptr i64 %730 to ptr
+  %740 = load <4 x i64>, ptr %739, align 8
+  %741 = add i64 %730, %706
+  %742 = inttoptr i64 %741 to ptr
+  %743 = load <4 x i64>, ptr %742, align 8
+  %744 = add i64 %730, %707
+  %745 = inttoptr i64 %744 to ptr
+  %746 = load <4 x i64>, ptr %745, align 8
+  %747 = icmp ne <4 x i64> %732, %740
+  %748 = icmp ne <4 x i64> %735, %743
   %749 = or <4 x i1> %747, %748
-  %750 = bitcast <4 x i1> %749 to i4
-  %751 = icmp ne i4 %750, 0
-  %752 = or i1 %726, %751
-  %753 = zext i1 %752 to i64
-  %754 = shl i64 %717, 1
-  %755 = or disjoint i64 %754, %753
-  %756 = icmp samesign ugt i64 %718, 1
-  br i1 %756, label %716, label %283
-757:
-  %758 = phi i64 [ %378, %371 ], [ 0, %280 ]
-  %759 = phi i64 [ %761, %371 ], [ %281, %280 ]
-  %760 = phi i64 [ %762, %371 ], [ %271, %280 ]
-  %761 = add nsw i64 %759, -1
-  %762 = add i64 %760, 1
-  %763 = shl i64 %760, 3
-  %764 = add i64 %763, %261
-  %765 = inttoptr i64 %764 to ptr
-  %766 = load i64, ptr %765, align 8
-  %767 = icmp eq i64 %766, %255
-  %768 = mul nsw i64 %760, %259
-  %769 = add nsw i64 %768, %2
-  br i1 %689, label %286, label %349
-770:
-  %771 = phi ptr [ %622, %615 ], [ %430, %601 ], [ %430, %539 ], [ %430, %542 ]
-  %772 = phi i64 [ %621, %615 ], [ %429, %601 ], [ %429, %539 ], [ %429, %542 ]
-  %773 = load i64, ptr %771, align 8
-  %774 = icmp eq i64 %773, 0
-  br i1 %774, label %627, label %676
-775:
-  %776 = load i64, ptr %8, align 8
-  %777 = load i64, ptr %6, align 8
-  %778 = getelementptr i8, ptr %1, i64 136
-  %779 = load i64, ptr %778, align 8
-  %780 = load i64, ptr %12, align 8
-  %781 = load i64, ptr %16, align 8
-  %782 = load i64, ptr %18, align 8
-  %783 = getelementptr i8, ptr %1, i64 88
-  %784 = load i64, ptr %783, align 8
-  switch i64 %247, label %1441 [
-    i64 1, label %785
-    i64 2, label %1111
+  %750 = icmp ne <4 x i64> %738, %746
+  %751 = or <4 x i1> %749, %750
+  %752 = bitcast <4 x i1> %751 to i4
+  %753 = icmp ne i4 %752, 0
+  %754 = or i1 %728, %753
+  %755 = zext i1 %754 to i64
+  %756 = shl i64 %719, 1
+  %757 = or disjoint i64 %756, %755
+  %758 = icmp samesign ugt i64 %720, 1
+  br i1 %758, label %718, label %284
+759:
+  %760 = phi i64 [ %379, %372 ], [ 0, %281 ]
+  %761 = phi i64 [ %763, %372 ], [ %282, %281 ]
+  %762 = phi i64 [ %764, %372 ], [ %272, %281 ]
+  %763 = add nsw i64 %761, -1
+  %764 = add i64 %762, 1
+  %765 = shl i64 %762, 3
+  %766 = add i64 %765, %262
+  %767 = inttoptr i64 %766 to ptr
+  %768 = load i64, ptr %767, align 8
+  %769 = icmp eq i64 %768, %256
+  %770 = mul nsw i64 %762, %260
+  %771 = add nsw i64 %770, %2
+  br i1 %691, label %287, label %350
+772:
+  %773 = phi ptr [ %624, %617 ], [ %431, %603 ], [ %431, %540 ], [ %431, %543 ]
+  %774 = phi i64 [ %623, %617 ], [ %430, %603 ], [ %430, %540 ], [ %430, %543 ]
+  %775 = load i64, ptr %773, align 8
+  %776 = icmp eq i64 %775, 0
+  br i1 %776, label %629, label %678
+777:
+  %778 = load i64, ptr %8, align 8
+  %779 = load i64, ptr %6, align 8
+  %780 = getelementptr i8, ptr %1, i64 136
+  %781 = load i64, ptr %780, align 8
+  %782 = load i64, ptr %12, align 8
+  %783 = load i64, ptr %16, align 8
+  %784 = load i64, ptr %18, align 8
+  %785 = getelementptr i8, ptr %1, i64 88
+  %786 = load i64, ptr %785, align 8
+  switch i64 %248, label %1445 [
+    i64 1, label %787
+    i64 2, label %1114
   ]
-785:
-  br i1 %22, label %1785, label %1070
-786:
-  %787 = phi i64 [ %790, %798 ], [ %790, %789 ], [ %1068, %1067 ]
-  %788 = icmp sgt i64 %791, 1
-  br i1 %788, label %789, label %1785
-789:
-  %790 = phi i64 [ %777, %1077 ], [ %787, %786 ]
-  %791 = phi i64 [ %1075, %1077 ], [ %793, %786 ]
-  %792 = phi i64 [ 0, %1077 ], [ %794, %786 ]
-  %793 = add nsw i64 %791, -1
-  %794 = add i64 %792, 60
-  %795 = tail call i64 @llvm.smin.i64(i64 %794, i64 %4)
-  %796 = sub i64 %795, %792
-  %797 = icmp slt i64 %796, 1
-  br i1 %797, label %786, label %1083
-798:
-  %799 = icmp eq i64 %1104, 0
-  br i1 %799, label %786, label %800
+787:
+  br i1 %22, label %1790, label %1073
+788:
+  %789 = phi i64 [ %792, %800 ], [ %792, %791 ], [ %1071, %1070 ]
+  %790 = icmp sgt i64 %793, 1
+  br i1 %790, label %791, label %1790
+791:
+  %792 = phi i64 [ %779, %1080 ], [ %789, %788 ]
+  %793 = phi i64 [ %1078, %1080 ], [ %795, %788 ]
+  %794 = phi i64 [ 0, %1080 ], [ %796, %788 ]
+  %795 = add nsw i64 %793, -1
+  %796 = add i64 %794, 60
+  %797 = tail call i64 @llvm.smin.i64(i64 %796, i64 %4)
+  %798 = sub i64 %797, %794
+  %799 = icmp slt i64 %798, 1
+  br i1 %799, label %788, label %1086
 800:
-  %801 = phi i64 [ %806, %1067 ], [ %1104, %798 ]
-  %802 = phi i64 [ %1068, %1067 ], [ %790, %798 ]
-  %803 = tail call i64 @llvm.cttz.i64(i64 %801, i1 true)
-  %804 = add nsw i64 %803, %792
-  %805 = add nsw i64 %801, -1
-  %806 = and i64 %805, %801
-  %807 = shl i64 %804, 3
-  %808 = add i64 %807, %780
-  %809 = inttoptr i64 %808 to ptr
-  %810 = load i64, ptr %809, align 8
-  %811 = add nsw i64 %807, %2
-  %812 = add i64 %807, %782
-  %813 = inttoptr i64 %812 to ptr
-  %814 = load i64, ptr %813, align 8
+  %801 = icmp eq i64 %1107, 0
+  br i1 %801, label %788, label %802
+802:
+  %803 = phi i64 [ %808, %1070 ], [ %1107, %800 ]
+  %804 = phi i64 [ %1071, %1070 ], [ %792, %800 ]
+  %805 = tail call i64 @llvm.cttz.i64(i64 %803, i1 true)
+  %806 = add nsw i64 %805, %794
+  %807 = add nsw i64 %803, -1
+  %808 = and i64 %807, %803
+  %809 = shl i64 %806, 3
+  %810 = add i64 %809, %782
+  %811 = inttoptr i64 %810 to ptr
+  %812 = load i64, ptr %811, align 8
+  %813 = add nsw i64 %809, %2
+  %814 = add i64 %809, %784
   %815 = inttoptr i64 %814 to ptr
   %816 = load i64, ptr %815, align 8
-  %817 = icmp eq i64 %816, 0
-  br i1 %817, label %1046, label %818
-818:
-  %819 = load i64, ptr %10, align 8
-  %820 = load i64, ptr %1078, align 8
-  %821 = shl i64 64, %820
-  %822 = add nsw i64 %821, -1
-  %823 = sub nsw i64 64, %820
-  %824 = lshr i64 %810, %823
-  %825 = shl nsw i64 %824, 6
-  %826 = lshr i64 %810, 32
-  %827 = trunc nuw i64 %826 to i32
-  %828 = insertelement <8 x i32> poison, i32 %827, i64 0
-  %829 = shufflevector <8 x i32> %828, <8 x i32> poison, <8 x i32> zeroinitializer
-  %830 = inttoptr i64 %811 to ptr
-  br label %831
-831:
-  %832 = phi i64 [ %825, %818 ], [ %1044, %1042 ]
-  %833 = phi i64 [ 0, %818 ], [ %1045, %1042 ]
-  %834 = add nsw i64 %832, %819
-  %835 = inttoptr i64 %834 to ptr
-  %836 = load <16 x i32>, ptr %835, align 64
-  %837 = shufflevector <16 x i32> %836, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %838 = icmp eq <8 x i32> %837, %829
-  %839 = bitcast <8 x i1> %838 to i8
-  %840 = icmp eq i8 %839, 0
-  br i1 %840, label %1029, label %841
-841:
-  %842 = zext i8 %839 to i64
-  %843 = load i64, ptr %20, align 8
-  br label %844
-844:
-  %845 = phi i64 [ %842, %841 ], [ %1024, %1022 ]
-  %846 = tail call i64 @llvm.cttz.i64(i64 %845, i1 true)
-  %847 = shl nuw nsw i64 %846, 3
-  %848 = add nsw i64 %847, %834
-  %849 = inttoptr i64 %848 to ptr
-  %850 = load i64, ptr %849, align 8
-  %851 = and i64 %850, 4294967295
-  %852 = add nsw i64 %851, -1
-  %853 = icmp sgt i64 %851, %843
-  br i1 %853, label %854, label %961
-854:
-  %855 = load i64, ptr %8, align 8
-  %856 = load i64, ptr %1, align 8
-  %857 = shl nsw i64 %852, 3
-  %858 = mul i64 %857, %856
-  %859 = add nsw i64 %858, %855
-  %860 = load i64, ptr %249, align 8
-  %861 = icmp sgt i64 %860, 3
-  br i1 %861, label %862, label %933
-862:
-  %863 = tail call i64 @llvm.usub.sat.i64(i64 %860, i64 12)
-  %864 = icmp ult i64 %860, 13
-  br i1 %864, label %898, label %865
-865:
-  %866 = phi i64 [ %896, %865 ], [ 0, %862 ]
-  %867 = phi i64 [ %895, %865 ], [ 0, %862 ]
-  %868 = shl nsw i64 %866, 3
-  %869 = add nsw i64 %868, %859
-  %870 = add nsw i64 %868, %811
-  %871 = inttoptr i64 %869 to ptr
-  %872 = load <4 x i64>, ptr %871, align 8
-  %873 = add i64 %869, 32
-  %874 = inttoptr i64 %873 to ptr
-  %875 = load <4 x i64>, ptr %874, align 8
-  %876 = add i64 %869, 64
-  %877 = inttoptr i64 %876 to ptr
-  %878 = load <4 x i64>, ptr %877, align 8
-  %879 = inttoptr i64 %870 to ptr
+  %817 = inttoptr i64 %816 to ptr
+  %818 = load i64, ptr %817, align 8
+  %819 = icmp eq i64 %818, 0
+  br i1 %819, label %1049, label %820
+820:
+  %821 = load i64, ptr %10, align 8
+  %822 = load i64, ptr %1081, align 8
+  %823 = shl i64 64, %822
+  %824 = add nsw i64 %823, -1
+  %825 = sub nsw i64 64, %822
+  %826 = lshr i64 %812, %825
+  %827 = shl nsw i64 %826, 6
+  %828 = lshr i64 %812, 32
+  %829 = trunc nuw i64 %828 to i32
+  %830 = insertelement <8 x i32> poison, i32 %829, i64 0
+  %831 = shufflevector <8 x i32> %830, <8 x i32> poison, <8 x i32> zeroinitializer
+  %832 = inttoptr i64 %813 to ptr
+  br label %833
+833:
+  %834 = phi i64 [ %827, %820 ], [ %1047, %1045 ]
+  %835 = phi i64 [ 0, %820 ], [ %1048, %1045 ]
+  %836 = add nsw i64 %834, %821
+  %837 = inttoptr i64 %836 to ptr
+  %838 = load <16 x i32>, ptr %837, align 64
+  %839 = shufflevector <16 x i32> %838, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %840 = icmp eq <8 x i32> %839, %831
+  %841 = bitcast <8 x i1> %840 to i8
+  %842 = icmp eq i8 %841, 0
+  br i1 %842, label %1032, label %843
+843:
+  %844 = zext i8 %841 to i64
+  %845 = load i64, ptr %20, align 8
+  br label %846
+846:
+  %847 = phi i64 [ %844, %843 ], [ %1027, %1025 ]
+  %848 = tail call i64 @llvm.cttz.i64(i64 %847, i1 true)
+  %849 = shl nuw nsw i64 %848, 3
+  %850 = add nsw i64 %849, %836
+  %851 = inttoptr i64 %850 to ptr
+  %852 = load i64, ptr %851, align 8
+  %853 = and i64 %852, 4294967295
+  %854 = add nsw i64 %853, -1
+  %855 = icmp sgt i64 %853, %845
+  br i1 %855, label %856, label %963
+856:
+  %857 = load i64, ptr %8, align 8
+  %858 = load i64, ptr %1, align 8
+  %859 = shl nsw i64 %854, 3
+  %860 = mul i64 %859, %858
+  %861 = add nsw i64 %860, %857
+  %862 = load i64, ptr %250, align 8
+  %863 = icmp sgt i64 %862, 3
+  br i1 %863, label %864, label %935
+864:
+  %865 = tail call i64 @llvm.usub.sat.i64(i64 %862, i64 12)
+  %866 = icmp ult i64 %862, 13
+  br i1 %866, label %900, label %867
+867:
+  %868 = phi i64 [ %898, %867 ], [ 0, %864 ]
+  %869 = phi i64 [ %897, %867 ], [ 0, %864 ]
+  %870 = shl nsw i64 %868, 3
+  %871 = add nsw i64 %870, %861
+  %872 = add nsw i64 %870, %813
+  %873 = inttoptr i64 %871 to ptr
+  %874 = load <4 x i64>, ptr %873, align 8
+  %875 = add i64 %871, 32
+  %876 = inttoptr i64 %875 to ptr
+  %877 = load <4 x i64>, ptr %876, align 8
+  %878 = add i64 %871, 64
+  %879 = inttoptr i64 %878 to ptr
   %880 = load <4 x i64>, ptr %879, align 8
-  %881 = add i64 %870, 32
-  %882 = inttoptr i64 %881 to ptr
-  %883 = load <4 x i64>, ptr %882, align 8
-  %884 = add i64 %870, 64
-  %885 = inttoptr i64 %884 to ptr
-  %886 = load <4 x i64>, ptr %885, align 8
-  %887 = icmp ne <4 x i64> %872, %880
-  %888 = icmp ne <4 x i64> %875, %883
-  %889 = or <4 x i1> %887, %888
-  %890 = icmp ne <4 x i64> %878, %886
+  %881 = inttoptr i64 %872 to ptr
+  %882 = load <4 x i64>, ptr %881, align 8
+  %883 = add i64 %872, 32
+  %884 = inttoptr i64 %883 to ptr
+  %885 = load <4 x i64>, ptr %884, align 8
+  %886 = add i64 %872, 64
+  %887 = inttoptr i64 %886 to ptr
+  %888 = load <4 x i64>, ptr %887, align 8
+  %889 = icmp ne <4 x i64> %874, %882
+  %890 = icmp ne <4 x i64> %877, %885
   %891 = or <4 x i1> %889, %890
-  %892 = bitcast <4 x i1> %891 to i4
-  %893 = icmp ne i4 %892, 0
-  %894 = zext i1 %893 to i64
-  %895 = or i64 %867, %894
-  %896 = add nuw nsw i64 %866, 12
-  %897 = icmp slt i64 %896, %863
-  br i1 %897, label %865, label %898
-898:
-  %899 = phi i64 [ 0, %862 ], [ %895, %865 ]
-  %900 = shl nsw i64 %863, 3
-  %901 = add nsw i64 %859, %900
-  %902 = add nsw i64 %900, %811
-  %903 = sub nsw i64 %860, %863
-  %904 = add nsw i64 %903, -4
-  %905 = inttoptr i64 %901 to ptr
-  %906 = load <4 x i64>, ptr %905, align 8
-  %907 = shl i64 %904, 2
-  %908 = and i64 %907, -8
-  %909 = add i64 %908, %901
-  %910 = inttoptr i64 %909 to ptr
-  %911 = load <4 x i64>, ptr %910, align 8
-  %912 = shl i64 %904, 3
-  %913 = add i64 %912, %901
-  %914 = inttoptr i64 %913 to ptr
-  %915 = load <4 x i64>, ptr %914, align 8
-  %916 = inttoptr i64 %902 to ptr
+  %892 = icmp ne <4 x i64> %880, %888
+  %893 = or <4 x i1> %891, %892
+  %894 = bitcast <4 x i1> %893 to i4
+  %895 = icmp ne i4 %894, 0
+  %896 = zext i1 %895 to i64
+  %897 = or i64 %869, %896
+  %898 = add nuw nsw i64 %868, 12
+  %899 = icmp slt i64 %898, %865
+  br i1 %899, label %867, label %900
+900:
+  %901 = phi i64 [ 0, %864 ], [ %897, %867 ]
+  %902 = shl nsw i64 %865, 3
+  %903 = add nsw i64 %861, %902
+  %904 = add nsw i64 %902, %813
+  %905 = sub nsw i64 %862, %865
+  %906 = add nsw i64 %905, -4
+  %907 = inttoptr i64 %903 to ptr
+  %908 = load <4 x i64>, ptr %907, align 8
+  %909 = shl i64 %906, 2
+  %910 = and i64 %909, -8
+  %911 = add i64 %910, %903
+  %912 = inttoptr i64 %911 to ptr
+  %913 = load <4 x i64>, ptr %912, align 8
+  %914 = shl i64 %906, 3
+  %915 = add i64 %914, %903
+  %916 = inttoptr i64 %915 to ptr
   %917 = load <4 x i64>, ptr %916, align 8
-  %918 = add i64 %908, %902
-  %919 = inttoptr i64 %918 to ptr
-  %920 = load <4 x i64>, ptr %919, align 8
-  %921 = add i64 %912, %902
-  %922 = inttoptr i64 %921 to ptr
-  %923 = load <4 x i64>, ptr %922, align 8
-  %924 = icmp ne <4 x i64> %906, %917
-  %925 = icmp ne <4 x i64> %911, %920
-  %926 = or <4 x i1> %924, %925
-  %927 = icmp ne <4 x i64> %915, %923
+  %918 = inttoptr i64 %904 to ptr
+  %919 = load <4 x i64>, ptr %918, align 8
+  %920 = add i64 %910, %904
+  %921 = inttoptr i64 %920 to ptr
+  %922 = load <4 x i64>, ptr %921, align 8
+  %923 = add i64 %914, %904
+  %924 = inttoptr i64 %923 to ptr
+  %925 = load <4 x i64>, ptr %924, align 8
+  %926 = icmp ne <4 x i64> %908, %919
+  %927 = icmp ne <4 x i64> %913, %922
   %928 = or <4 x i1> %926, %927
-  %929 = bitcast <4 x i1> %928 to i4
-  %930 = icmp ne i4 %929, 0
-  %931 = zext i1 %930 to i64
-  %932 = or i64 %899, %931
-  br label %958
-933:
-  %934 = and i64 %860, 2
-  %935 = icmp eq i64 %934, 0
-  br i1 %935, label %943, label %936
-936:
-  %937 = inttoptr i64 %859 to ptr
-  %938 = load <2 x i64>, ptr %937, align 8
-  %939 = load <2 x i64>, ptr %830, align 8
-  %940 = icmp ne <2 x i64> %938, %939
-  %941 = bitcast <2 x i1> %940 to i2
-  %942 = zext i2 %941 to i64
-  br label %943
-943:
-  %944 = phi i64 [ %942, %936 ], [ 0, %933 ]
-  %945 = phi i64 [ 16, %936 ], [ 0, %933 ]
-  %946 = and i64 %860, 1
-  %947 = icmp eq i64 %946, 0
-  br i1 %947, label %958, label %948
-948:
-  %949 = add i64 %945, %859
-  %950 = inttoptr i64 %949 to ptr
-  %951 = load i64, ptr %950, align 8
-  %952 = add i64 %945, %811
-  %953 = inttoptr i64 %952 to ptr
-  %954 = load i64, ptr %953, align 8
-  %955 = icmp ne i64 %951, %954
-  %956 = zext i1 %955 to i64
-  %957 = or i64 %944, %956
-  br label %958
-958:
-  %959 = phi i64 [ %932, %898 ], [ %957, %948 ], [ %944, %943 ]
-  %960 = icmp eq i64 %959, 0
-  br i1 %960, label %1106, label %1022
-961:
-  %962 = load i64, ptr %1079, align 8
-  %963 = add nsw i64 %962, 1
-  store i64 %963, ptr %1079, align 8
-  %964 = load i64, ptr %1080, align 8
-  %965 = load i64, ptr %249, align 8
-  %966 = inttoptr i64 %964 to ptr
-  %967 = load i64, ptr %966, align 8
-  %968 = ashr i64 %852, %967
-  %969 = shl nsw i64 %968, 3
-  %970 = add i64 %964, 16
-  %971 = add i64 %970, %969
-  %972 = inttoptr i64 %971 to ptr
-  %973 = load i64, ptr %972, align 8
-  %974 = add i64 %973, 8
-  %975 = inttoptr i64 %974 to ptr
-  %976 = load i64, ptr %975, align 8
-  %977 = add nsw i64 %976, %973
-  %978 = shl nsw i64 -1, %967
-  %979 = xor i64 %978, -1
-  %980 = and i64 %852, %979
-  %981 = inttoptr i64 %973 to ptr
-  %982 = load i64, ptr %981, align 8
-  %983 = mul nsw i64 %982, %980
-  %984 = add nsw i64 %977, %983
-  %985 = icmp slt i64 %965, 1
-  br i1 %985, label %1106, label %986
-986:
-  %987 = add i64 %973, 16
-  br label %988
+  %929 = icmp ne <4 x i64> %917, %925
+  %930 = or <4 x i1> %928, %929
+  %931 = bitcast <4 x i1> %930 to i4
+  %932 = icmp ne i4 %931, 0
+  %933 = zext i1 %932 to i64
+  %934 = or i64 %901, %933
+  br label %960
+935:
+  %936 = and i64 %862, 2
+  %937 = icmp eq i64 %936, 0
+  br i1 %937, label %945, label %938
+938:
+  %939 = inttoptr i64 %861 to ptr
+  %940 = load <2 x i64>, ptr %939, align 8
+  %941 = load <2 x i64>, ptr %832, align 8
+  %942 = icmp ne <2 x i64> %940, %941
+  %943 = bitcast <2 x i1> %942 to i2
+  %944 = zext i2 %943 to i64
+  br label %945
+945:
+  %946 = phi i64 [ %944, %938 ], [ 0, %935 ]
+  %947 = phi i64 [ 16, %938 ], [ 0, %935 ]
+  %948 = and i64 %862, 1
+  %949 = icmp eq i64 %948, 0
+  br i1 %949, label %960, label %950
+950:
+  %951 = add i64 %947, %861
+  %952 = inttoptr i64 %951 to ptr
+  %953 = load i64, ptr %952, align 8
+  %954 = add i64 %947, %813
+  %955 = inttoptr i64 %954 to ptr
+  %956 = load i64, ptr %955, align 8
+  %957 = icmp ne i64 %953, %956
+  %958 = zext i1 %957 to i64
+  %959 = or i64 %946, %958
+  br label %960
+960:
+  %961 = phi i64 [ %934, %900 ], [ %959, %950 ], [ %946, %945 ]
+  %962 = icmp eq i64 %961, 0
+  br i1 %962, label %1109, label %1025
+963:
+  %964 = load i64, ptr %1082, align 8
+  %965 = add nsw i64 %964, 1
+  store i64 %965, ptr %1082, align 8
+  %966 = load i64, ptr %1083, align 8
+  %967 = load i64, ptr %250, align 8
+  %968 = inttoptr i64 %966 to ptr
+  %969 = load i64, ptr %968, align 8
+  %970 = ashr i64 %854, %969
+  %971 = shl nsw i64 %970, 3
+  %972 = add i64 %966, 16
+  %973 = add i64 %972, %971
+  %974 = inttoptr i64 %973 to ptr
+  %975 = load i64, ptr %974, align 8
+  %976 = add i64 %975, 8
+  %977 = inttoptr i64 %976 to ptr
+  %978 = load i64, ptr %977, align 8
+  %979 = add nsw i64 %978, %975
+  %980 = shl nsw i64 -1, %969
+  %981 = xor i64 %980, -1
+  %982 = and i64 %854, %981
+  %983 = inttoptr i64 %975 to ptr
+  %984 = load i64, ptr %983, align 8
+  %985 = mul nsw i64 %984, %982
+  %986 = add nsw i64 %979, %985
+  %987 = icmp slt i64 %967, 1
+  br i1 %987, label %1109, label %988
 988:
-  %989 = phi i64 [ 0, %986 ], [ %1018, %988 ]
-  %990 = phi i64 [ 0, %986 ], [ %991, %988 ]
-  %991 = add nuw nsw i64 %990, 1
-  %992 = shl i64 %990, 3
-  %993 = add i64 %987, %992
-  %994 = inttoptr i64 %993 to ptr
-  %995 = load i64, ptr %994, align 8
-  %996 = and i64 %995, 15
-  %997 = lshr i64 %995, 4
-  %998 = lshr i64 %995, 7
-  %999 = and i64 %998, 33554431
-  %1000 = add nsw i64 %984, %999
-  %1001 = inttoptr i64 %1000 to ptr
-  %1002 = load i64, ptr %1001, align 1
-  %1003 = and i64 %997, 7
-  %1004 = ashr i64 %1002, %1003
-  %1005 = shl nsw i64 -1, %996
-  %1006 = xor i64 %1005, -1
-  %1007 = and i64 %1004, %1006
-  %1008 = ashr i64 %995, 32
-  %1009 = add nsw i64 %1007, %1008
-  %1010 = shl nsw i64 %1009, 3
-  %1011 = add i64 %1010, %973
-  %1012 = inttoptr i64 %1011 to ptr
-  %1013 = load i64, ptr %1012, align 8
-  %1014 = add i64 %992, %811
+  %989 = add i64 %975, 16
+  br label %990
+990:
+  %991 = phi i64 [ 0, %988 ], [ %1021, %990 ]
+  %992 = phi i64 [ 0, %988 ], [ %993, %990 ]
+  %993 = add nuw nsw i64 %992, 1
+  %994 = shl i64 %992, 3
+  %995 = add i64 %989, %994
+  %996 = inttoptr i64 %995 to ptr
+  %997 = load i64, ptr %996, align 8
+  %998 = and i64 %997, 15
+  %999 = lshr i64 %997, 4
+  %1000 = shl nsw i64 -1, %998
+  %1001 = xor i64 %1000, -1
+  %1002 = ashr i64 %997, 29
+  %1003 = and i64 %1002, -8
+  %1004 = add nsw i64 %1003, %975
+  %1005 = lshr i64 %997, 7
+  %1006 = and i64 %1005, 33554431
+  %1007 = add nsw i64 %986, %1006
+  %1008 = inttoptr i64 %1007 to ptr
+  %1009 = load i64, ptr %1008, align 1
+  %1010 = and i64 %999, 7
+  %1011 = ashr i64 %1009, %1010
+  %1012 = and i64 %1011, %1001
+  %1013 = shl nuw nsw i64 %1012, 3
+  %1014 = add i64 %1004, %1013
   %1015 = inttoptr i64 %1014 to ptr
   %1016 = load i64, ptr %1015, align 8
-  %1017 = xor i64 %1016, %1013
-  %1018 = or i64 %1017, %989
-  %1019 = icmp eq i64 %991, %965
-  br i1 %1019, label %1020, label %988
-1020:
-  %1021 = icmp eq i64 %1018, 0
-  br i1 %1021, label %1106, label %1022
-1022:
-  %1023 = add nsw i64 %845, -1
-  %1024 = and i64 %1023, %845
-  %1025 = icmp eq i64 %1024, 0
-  br i1 %1025, label %1026, label %844
-1026:
-  %1027 = load <16 x i32>, ptr %835, align 64
-  %1028 = shufflevector <16 x i32> %1027, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %1029
+  %1017 = add i64 %994, %813
+  %1018 = inttoptr i64 %1017 to ptr
+  %1019 = load i64, ptr %1018, align 8
+  %1020 = xor i64 %1019, %1016
+  %1021 = or i64 %1020, %991
+  %1022 = icmp eq i64 %993, %967
+  br i1 %1022, label %1023, label %990
+1023:
+  %1024 = icmp eq i64 %1021, 0
+  br i1 %1024, label %1109, label %1025
+1025:
+  %1026 = add nsw i64 %847, -1
+  %1027 = and i64 %1026, %847
+  %1028 = icmp eq i64 %1027, 0
+  br i1 %1028, label %1029, label %846
 1029:
-  %1030 = phi <8 x i32> [ %1028, %1026 ], [ %837, %831 ]
-  %1031 = icmp eq <8 x i32> %1030, zeroinitializer
-  %1032 = bitcast <8 x i1> %1031 to i8
-  %1033 = icmp eq i8 %1032, 0
-  br i1 %1033, label %1042, label %1034
-1034:
-  %1035 = load i64, ptr %1081, align 8
-  %1036 = tail call i64 @llvm.smax.i64(i64 %833, i64 %1035)
-  store i64 %1036, ptr %1081, align 8
-  %1037 = tail call i8 @llvm.cttz.i8(i8 %1032, i1 true)
-  %1038 = shl nuw nsw i8 %1037, 3
-  %1039 = zext nneg i8 %1038 to i64
-  %1040 = add nsw i64 %834, %1039
-  %1041 = inttoptr i64 %1040 to ptr
-  br label %1106
-1042:
-  %1043 = add nsw i64 %832, 64
-  %1044 = and i64 %1043, %822
-  %1045 = add nuw nsw i64 %833, 1
-  br label %831
-1046:
-  %1047 = phi i64 [ %1108, %1106 ], [ %814, %800 ]
-  %1048 = icmp eq i64 %802, %779
-  br i1 %1048, label %1049, label %1050
+  %1030 = load <16 x i32>, ptr %837, align 64
+  %1031 = shufflevector <16 x i32> %1030, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %1032
+1032:
+  %1033 = phi <8 x i32> [ %1031, %1029 ], [ %839, %833 ]
+  %1034 = icmp eq <8 x i32> %1033, zeroinitializer
+  %1035 = bitcast <8 x i1> %1034 to i8
+  %1036 = icmp eq i8 %1035, 0
+  br i1 %1036, label %1045, label %1037
+1037:
+  %1038 = load i64, ptr %1084, align 8
+  %1039 = tail call i64 @llvm.smax.i64(i64 %835, i64 %1038)
+  store i64 %1039, ptr %1084, align 8
+  %1040 = tail call i8 @llvm.cttz.i8(i8 %1035, i1 true)
+  %1041 = shl nuw nsw i8 %1040, 3
+  %1042 = zext nneg i8 %1041 to i64
+  %1043 = add nsw i64 %836, %1042
+  %1044 = inttoptr i64 %1043 to ptr
+  br label %1109
+1045:
+  %1046 = add nsw i64 %834, 64
+  %1047 = and i64 %1046, %824
+  %1048 = add nuw nsw i64 %835, 1
+  br label %833
 1049:
-  store i64 1, ptr %1082, align 8
-  br label %1067
-1050:
-  %1051 = shl nsw i64 %802, 3
-  %1052 = add nsw i64 %1051, %776
-  %1053 = inttoptr i64 %811 to ptr
-  %1054 = load i64, ptr %1053, align 8
-  %1055 = inttoptr i64 %1052 to ptr
-  store i64 %1054, ptr %1055, align 8
-  %1056 = shl i64 %804, 2
-  %1057 = add i64 %1056, %3
-  %1058 = inttoptr i64 %1057 to ptr
-  %1059 = load i32, ptr %1058, align 4
-  %1060 = shl i64 %802, 2
-  %1061 = add i64 %1060, %784
-  %1062 = inttoptr i64 %1061 to ptr
-  store i32 %1059, ptr %1062, align 4
-  %1063 = add nsw i64 %802, 1
-  %1064 = and i64 %810, -4294967296
-  %1065 = or i64 %1064, %1063
-  %1066 = inttoptr i64 %1047 to ptr
-  store i64 %1065, ptr %1066, align 8
-  br label %1067
-1067:
-  %1068 = phi i64 [ %1063, %1050 ], [ %779, %1049 ], [ %802, %1106 ]
-  %1069 = icmp eq i64 %806, 0
-  br i1 %1069, label %786, label %800
+  %1050 = phi i64 [ %1111, %1109 ], [ %816, %802 ]
+  %1051 = icmp eq i64 %804, %781
+  br i1 %1051, label %1052, label %1053
+1052:
+  store i64 1, ptr %1085, align 8
+  br label %1070
+1053:
+  %1054 = shl nsw i64 %804, 3
+  %1055 = add nsw i64 %1054, %778
+  %1056 = inttoptr i64 %813 to ptr
+  %1057 = load i64, ptr %1056, align 8
+  %1058 = inttoptr i64 %1055 to ptr
+  store i64 %1057, ptr %1058, align 8
+  %1059 = shl i64 %806, 2
+  %1060 = add i64 %1059, %3
+  %1061 = inttoptr i64 %1060 to ptr
+  %1062 = load i32, ptr %1061, align 4
+  %1063 = shl i64 %804, 2
+  %1064 = add i64 %1063, %786
+  %1065 = inttoptr i64 %1064 to ptr
+  store i32 %1062, ptr %1065, align 4
+  %1066 = add nsw i64 %804, 1
+  %1067 = and i64 %812, -4294967296
+  %1068 = or i64 %1067, %1066
+  %1069 = inttoptr i64 %1050 to ptr
+  store i64 %1068, ptr %1069, align 8
+  br label %1070
 1070:
-  %1071 = urem i64 %4, 60
-  %1072 = icmp ne i64 %1071, 0
-  %1073 = udiv i64 %4, 60
-  %1074 = zext i1 %1072 to i64
-  %1075 = add nuw nsw i64 %1073, %1074
-  %1076 = icmp eq i64 %1075, 0
-  br i1 %1076, label %1785, label %1077
-1077:
-  %1078 = getelementptr i8, ptr %1, i64 104
-  %1079 = getelementptr i8, ptr %1, i64 160
-  %1080 = getelementptr i8, ptr %1, i64 80
-  %1081 = getelementptr i8, ptr %1, i64 152
-  %1082 = getelementptr i8, ptr %1, i64 144
-  br label %789
-1083:
-  %1084 = phi i64 [ %1104, %1083 ], [ 0, %789 ]
-  %1085 = phi i64 [ %1087, %1083 ], [ %796, %789 ]
-  %1086 = phi i64 [ %1088, %1083 ], [ %792, %789 ]
-  %1087 = add nsw i64 %1085, -1
-  %1088 = add i64 %1086, 1
-  %1089 = shl i64 %1086, 3
-  %1090 = add i64 %1089, %781
-  %1091 = inttoptr i64 %1090 to ptr
-  %1092 = load i64, ptr %1091, align 8
-  %1093 = icmp eq i64 %1092, %776
-  %1094 = add nsw i64 %1089, %2
-  %1095 = inttoptr i64 %1092 to ptr
-  %1096 = load i64, ptr %1095, align 8
-  %1097 = inttoptr i64 %1094 to ptr
-  %1098 = load i64, ptr %1097, align 8
-  %1099 = icmp ne i64 %1096, %1098
-  %1100 = or i1 %1093, %1099
-  %1101 = zext i1 %1100 to i64
-  %1102 = sub nsw i64 %1086, %792
-  %1103 = shl nuw i64 %1101, %1102
-  %1104 = or i64 %1103, %1084
-  %1105 = icmp samesign ugt i64 %1085, 1
-  br i1 %1105, label %1083, label %798
-1106:
-  %1107 = phi ptr [ %1041, %1034 ], [ %849, %1020 ], [ %849, %958 ], [ %849, %961 ]
-  %1108 = phi i64 [ %1040, %1034 ], [ %848, %1020 ], [ %848, %958 ], [ %848, %961 ]
-  %1109 = load i64, ptr %1107, align 8
-  %1110 = icmp eq i64 %1109, 0
-  br i1 %1110, label %1046, label %1067
-1111:
-  br i1 %22, label %1785, label %1397
-1112:
-  %1113 = phi i64 [ %1116, %1124 ], [ %1116, %1115 ], [ %1395, %1394 ]
-  %1114 = icmp sgt i64 %1117, 1
-  br i1 %1114, label %1115, label %1785
+  %1071 = phi i64 [ %1066, %1053 ], [ %781, %1052 ], [ %804, %1109 ]
+  %1072 = icmp eq i64 %808, 0
+  br i1 %1072, label %788, label %802
+1073:
+  %1074 = urem i64 %4, 60
+  %1075 = icmp ne i64 %1074, 0
+  %1076 = udiv i64 %4, 60
+  %1077 = zext i1 %1075 to i64
+  %1078 = add nuw nsw i64 %1076, %1077
+  %1079 = icmp eq i64 %1078, 0
+  br i1 %1079, label %1790, label %1080
+1080:
+  %1081 = getelementptr i8, ptr %1, i64 104
+  %1082 = getelementptr i8, ptr %1, i64 160
+  %1083 = getelementptr i8, ptr %1, i64 80
+  %1084 = getelementptr i8, ptr %1, i64 152
+  %1085 = getelementptr i8, ptr %1, i64 144
+  br label %791
+1086:
+  %1087 = phi i64 [ %1107, %1086 ], [ 0, %791 ]
+  %1088 = phi i64 [ %1090, %1086 ], [ %798, %791 ]
+  %1089 = phi i64 [ %1091, %1086 ], [ %794, %791 ]
+  %1090 = add nsw i64 %1088, -1
+  %1091 = add i64 %1089, 1
+  %1092 = shl i64 %1089, 3
+  %1093 = add i64 %1092, %783
+  %1094 = inttoptr i64 %1093 to ptr
+  %1095 = load i64, ptr %1094, align 8
+  %1096 = icmp eq i64 %1095, %778
+  %1097 = add nsw i64 %1092, %2
+  %1098 = inttoptr i64 %1095 to ptr
+  %1099 = load i64, ptr %1098, align 8
+  %1100 = inttoptr i64 %1097 to ptr
+  %1101 = load i64, ptr %1100, align 8
+  %1102 = icmp ne i64 %1099, %1101
+  %1103 = or i1 %1096, %1102
+  %1104 = zext i1 %1103 to i64
+  %1105 = sub nsw i64 %1089, %794
+  %1106 = shl nuw i64 %1104, %1105
+  %1107 = or i64 %1106, %1087
+  %1108 = icmp samesign ugt i64 %1088, 1
+  br i1 %1108, label %1086, label %800
+1109:
+  %1110 = phi ptr [ %1044, %1037 ], [ %851, %1023 ], [ %851, %960 ], [ %851, %963 ]
+  %1111 = phi i64 [ %1043, %1037 ], [ %850, %1023 ], [ %850, %960 ], [ %850, %963 ]
+  %1112 = load i64, ptr %1110, align 8
+  %1113 = icmp eq i64 %1112, 0
+  br i1 %1113, label %1049, label %1070
+1114:
+  br i1 %22, label %1790, label %1401
 1115:
-  %1116 = phi i64 [ %777, %1404 ], [ %1113, %1112 ]
-  %1117 = phi i64 [ %1402, %1404 ], [ %1119, %1112 ]
-  %1118 = phi i64 [ 0, %1404 ], [ %1120, %1112 ]
-  %1119 = add nsw i64 %1117, -1
-  %1120 = add i64 %1118, 60
-  %1121 = tail call i64 @llvm.smin.i64(i64 %1120, i64 %4)
-  %1122 = sub i64 %1121, %1118
-  %1123 = icmp slt i64 %1122, 1
-  br i1 %1123, label %1112, label %1410
-1124:
-  %1125 = icmp eq i64 %1434, 0
-  br i1 %1125, label %1112, label %1126
-1126:
-  %1127 = phi i64 [ %1132, %1394 ], [ %1434, %1124 ]
-  %1128 = phi i64 [ %1395, %1394 ], [ %1116, %1124 ]
-  %1129 = tail call i64 @llvm.cttz.i64(i64 %1127, i1 true)
-  %1130 = add nsw i64 %1129, %1118
-  %1131 = add nsw i64 %1127, -1
-  %1132 = and i64 %1131, %1127
-  %1133 = shl i64 %1130, 3
-  %1134 = add i64 %1133, %780
-  %1135 = inttoptr i64 %1134 to ptr
-  %1136 = load i64, ptr %1135, align 8
-  %1137 = shl nsw i64 %1130, 4
-  %1138 = add nsw i64 %1137, %2
-  %1139 = add i64 %1133, %782
-  %1140 = inttoptr i64 %1139 to ptr
-  %1141 = load i64, ptr %1140, align 8
-  %1142 = inttoptr i64 %1141 to ptr
-  %1143 = load i64, ptr %1142, align 8
-  %1144 = icmp eq i64 %1143, 0
-  br i1 %1144, label %1373, label %1145
-1145:
-  %1146 = load i64, ptr %10, align 8
-  %1147 = load i64, ptr %1405, align 8
-  %1148 = shl i64 64, %1147
-  %1149 = add nsw i64 %1148, -1
-  %1150 = sub nsw i64 64, %1147
-  %1151 = lshr i64 %1136, %1150
-  %1152 = shl nsw i64 %1151, 6
-  %1153 = lshr i64 %1136, 32
-  %1154 = trunc nuw i64 %1153 to i32
-  %1155 = insertelement <8 x i32> poison, i32 %1154, i64 0
-  %1156 = shufflevector <8 x i32> %1155, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1157 = inttoptr i64 %1138 to ptr
-  br label %1158
-1158:
-  %1159 = phi i64 [ %1152, %1145 ], [ %1371, %1369 ]
-  %1160 = phi i64 [ 0, %1145 ], [ %1372, %1369 ]
-  %1161 = add nsw i64 %1159, %1146
-  %1162 = inttoptr i64 %1161 to ptr
-  %1163 = load <16 x i32>, ptr %1162, align 64
-  %1164 = shufflevector <16 x i32> %1163, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1165 = icmp eq <8 x i32> %1164, %1156
-  %1166 = bitcast <8 x i1> %1165 to i8
-  %1167 = icmp eq i8 %1166, 0
-  br i1 %1167, label %1356, label %1168
-1168:
-  %1169 = zext i8 %1166 to i64
-  %1170 = load i64, ptr %20, align 8
-  br label %1171
+  %1116 = phi i64 [ %1119, %1127 ], [ %1119, %1118 ], [ %1399, %1398 ]
+  %1117 = icmp sgt i64 %1120, 1
+  br i1 %1117, label %1118, label %1790
+1118:
+  %1119 = phi i64 [ %779, %1408 ], [ %1116, %1115 ]
+  %1120 = phi i64 [ %1406, %1408 ], [ %1122, %1115 ]
+  %1121 = phi i64 [ 0, %1408 ], [ %1123, %1115 ]
+  %1122 = add nsw i64 %1120, -1
+  %1123 = add i64 %1121, 60
+  %1124 = tail call i64 @llvm.smin.i64(i64 %1123, i64 %4)
+  %1125 = sub i64 %1124, %1121
+  %1126 = icmp slt i64 %1125, 1
+  br i1 %1126, label %1115, label %1414
+1127:
+  %1128 = icmp eq i64 %1438, 0
+  br i1 %1128, label %1115, label %1129
+1129:
+  %1130 = phi i64 [ %1135, %1398 ], [ %1438, %1127 ]
+  %1131 = phi i64 [ %1399, %1398 ], [ %1119, %1127 ]
+  %1132 = tail call i64 @llvm.cttz.i64(i64 %1130, i1 true)
+  %1133 = add nsw i64 %1132, %1121
+  %1134 = add nsw i64 %1130, -1
+  %1135 = and i64 %1134, %1130
+  %1136 = shl i64 %1133, 3
+  %1137 = add i64 %1136, %782
+  %1138 = inttoptr i64 %1137 to ptr
+  %1139 = load i64, ptr %1138, align 8
+  %1140 = shl nsw i64 %1133, 4
+  %1141 = add nsw i64 %1140, %2
+  %1142 = add i64 %1136, %784
+  %1143 = inttoptr i64 %1142 to ptr
+  %1144 = load i64, ptr %1143, align 8
+  %1145 = inttoptr i64 %1144 to ptr
+  %1146 = load i64, ptr %1145, align 8
+  %1147 = icmp eq i64 %1146, 0
+  br i1 %1147, label %1377, label %1148
+1148:
+  %1149 = load i64, ptr %10, align 8
+  %1150 = load i64, ptr %1409, align 8
+  %1151 = shl i64 64, %1150
+  %1152 = add nsw i64 %1151, -1
+  %1153 = sub nsw i64 64, %1150
+  %1154 = lshr i64 %1139, %1153
+  %1155 = shl nsw i64 %1154, 6
+  %1156 = lshr i64 %1139, 32
+  %1157 = trunc nuw i64 %1156 to i32
+  %1158 = insertelement <8 x i32> poison, i32 %1157, i64 0
+  %1159 = shufflevector <8 x i32> %1158, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1160 = inttoptr i64 %1141 to ptr
+  br label %1161
+1161:
+  %1162 = phi i64 [ %1155, %1148 ], [ %1375, %1373 ]
+  %1163 = phi i64 [ 0, %1148 ], [ %1376, %1373 ]
+  %1164 = add nsw i64 %1162, %1149
+  %1165 = inttoptr i64 %1164 to ptr
+  %1166 = load <16 x i32>, ptr %1165, align 64
+  %1167 = shufflevector <16 x i32> %1166, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1168 = icmp eq <8 x i32> %1167, %1159
+  %1169 = bitcast <8 x i1> %1168 to i8
+  %1170 = icmp eq i8 %1169, 0
+  br i1 %1170, label %1360, label %1171
 1171:
-  %1172 = phi i64 [ %1169, %1168 ], [ %1351, %1349 ]
-  %1173 = tail call i64 @llvm.cttz.i64(i64 %1172, i1 true)
-  %1174 = shl nuw nsw i64 %1173, 3
-  %1175 = add nsw i64 %1174, %1161
-  %1176 = inttoptr i64 %1175 to ptr
-  %1177 = load i64, ptr %1176, align 8
-  %1178 = and i64 %1177, 4294967295
-  %1179 = add nsw i64 %1178, -1
-  %1180 = icmp sgt i64 %1178, %1170
-  br i1 %1180, label %1181, label %1288
-1181:
-  %1182 = load i64, ptr %8, align 8
-  %1183 = load i64, ptr %1, align 8
-  %1184 = shl nsw i64 %1179, 3
-  %1185 = mul i64 %1184, %1183
-  %1186 = add nsw i64 %1185, %1182
-  %1187 = load i64, ptr %249, align 8
-  %1188 = icmp sgt i64 %1187, 3
-  br i1 %1188, label %1189, label %1260
-1189:
-  %1190 = tail call i64 @llvm.usub.sat.i64(i64 %1187, i64 12)
-  %1191 = icmp ult i64 %1187, 13
-  br i1 %1191, label %1225, label %1192
+  %1172 = zext i8 %1169 to i64
+  %1173 = load i64, ptr %20, align 8
+  br label %1174
+1174:
+  %1175 = phi i64 [ %1172, %1171 ], [ %1355, %1353 ]
+  %1176 = tail call i64 @llvm.cttz.i64(i64 %1175, i1 true)
+  %1177 = shl nuw nsw i64 %1176, 3
+  %1178 = add nsw i64 %1177, %1164
+  %1179 = inttoptr i64 %1178 to ptr
+  %1180 = load i64, ptr %1179, align 8
+  %1181 = and i64 %1180, 4294967295
+  %1182 = add nsw i64 %1181, -1
+  %1183 = icmp sgt i64 %1181, %1173
+  br i1 %1183, label %1184, label %1291
+1184:
+  %1185 = load i64, ptr %8, align 8
+  %1186 = load i64, ptr %1, align 8
+  %1187 = shl nsw i64 %1182, 3
+  %1188 = mul i64 %1187, %1186
+  %1189 = add nsw i64 %1188, %1185
+  %1190 = load i64, ptr %250, align 8
+  %1191 = icmp sgt i64 %1190, 3
+  br i1 %1191, label %1192, label %1263
 1192:
-  %1193 = phi i64 [ %1223, %1192 ], [ 0, %1189 ]
-  %1194 = phi i64 [ %1222, %1192 ], [ 0, %1189 ]
-  %1195 = shl nsw i64 %1193, 3
-  %1196 = add nsw i64 %1195, %1186
-  %1197 = add nsw i64 %1195, %1138
-  %1198 = inttoptr i64 %1196 to ptr
-  %1199 = load <4 x i64>, ptr %1198, align 8
-  %1200 = add i64 %1196, 32
-  %1201 = inttoptr i64 %1200 to ptr
+  %1193 = tail call i64 @llvm.usub.sat.i64(i64 %1190, i64 12)
+  %1194 = icmp ult i64 %1190, 13
+  br i1 %1194, label %1228, label %1195
+1195:
+  %1196 = phi i64 [ %1226, %1195 ], [ 0, %1192 ]
+  %1197 = phi i64 [ %1225, %1195 ], [ 0, %1192 ]
+  %1198 = shl nsw i64 %1196, 3
+  %1199 = add nsw i64 %1198, %1189
+  %1200 = add nsw i64 %1198, %1141
+  %1201 = inttoptr i64 %1199 to ptr
   %1202 = load <4 x i64>, ptr %1201, align 8
-  %1203 = add i64 %1196, 64
+  %1203 = add i64 %1199, 32
   %1204 = inttoptr i64 %1203 to ptr
   %1205 = load <4 x i64>, ptr %1204, align 8
-  %1206 = inttoptr i64 %1197 to ptr
-  %1207 = load <4 x i64>, ptr %1206, align 8
-  %1208 = add i64 %1197, 32
-  %1209 = inttoptr i64 %1208 to ptr
+  %1206 = add i64 %1199, 64
+  %1207 = inttoptr i64 %1206 to ptr
+  %1208 = load <4 x i64>, ptr %1207, align 8
+  %1209 = inttoptr i64 %1200 to ptr
   %1210 = load <4 x i64>, ptr %1209, align 8
-  %1211 = add i64 %1197, 64
+  %1211 = add i64 %1200, 32
   %1212 = inttoptr i64 %1211 to ptr
   %1213 = load <4 x i64>, ptr %1212, align 8
-  %1214 = icmp ne <4 x i64> %1199, %1207
-  %1215 = icmp ne <4 x i64> %1202, %1210
-  %1216 = or <4 x i1> %1214, %1215
-  %1217 = icmp ne <4 x i64> %1205, %1213
-  %1218 = or <4 x i1> %1216, %1217
-  %1219 = bitcast <4 x i1> %1218 to i4
-  %1220 = icmp ne i4 %1219, 0
-  %1221 = zext i1 %1220 to i64
-  %1222 = or i64 %1194, %1221
-  %1223 = add nuw nsw i64 %1193, 12
-  %1224 = icmp slt i64 %1223, %1190
-  br i1 %1224, label %1192, label %1225
-1225:
-  %1226 = phi i64 [ 0, %1189 ], [ %1222, %1192 ]
-  %1227 = shl nsw i64 %1190, 3
-  %1228 = add nsw i64 %1186, %1227
-  %1229 = add nsw i64 %1227, %1138
-  %1230 = sub nsw i64 %1187, %1190
-  %1231 = add nsw i64 %1230, -4
-  %1232 = inttoptr i64 %1228 to ptr
-  %1233 = load <4 x i64>, ptr %1232, align 8
-  %1234 = shl i64 %1231, 2
-  %1235 = and i64 %1234, -8
-  %1236 = add i64 %1235, %1228
-  %1237 = inttoptr i64 %1236 to ptr
-  %1238 = load <4 x i64>, ptr %1237, align 8
-  %1239 = shl i64 %1231, 3
-  %1240 = add i64 %1239, %1228
-  %1241 = inttoptr i64 %1240 to ptr
-  %1242 = load <4 x i64>, ptr %1241, align 8
-  %1243 = inttoptr i64 %1229 to ptr
-  %1244 = load <4 x i64>, ptr %1243, align 8
-  %1245 = add i64 %1235, %1229
-  %1246 = inttoptr i64 %1245 to ptr
+  %1214 = add i64 %1200, 64
+  %1215 = inttoptr i64 %1214 to ptr
+  %1216 = load <4 x i64>, ptr %1215, align 8
+  %1217 = icmp ne <4 x i64> %1202, %1210
+  %1218 = icmp ne <4 x i64> %1205, %1213
+  %1219 = or <4 x i1> %1217, %1218
+  %1220 = icmp ne <4 x i64> %1208, %1216
+  %1221 = or <4 x i1> %1219, %1220
+  %1222 = bitcast <4 x i1> %1221 to i4
+  %1223 = icmp ne i4 %1222, 0
+  %1224 = zext i1 %1223 to i64
+  %1225 = or i64 %1197, %1224
+  %1226 = add nuw nsw i64 %1196, 12
+  %1227 = icmp slt i64 %1226, %1193
+  br i1 %1227, label %1195, label %1228
+1228:
+  %1229 = phi i64 [ 0, %1192 ], [ %1225, %1195 ]
+  %1230 = shl nsw i64 %1193, 3
+  %1231 = add nsw i64 %1189, %1230
+  %1232 = add nsw i64 %1230, %1141
+  %1233 = sub nsw i64 %1190, %1193
+  %1234 = add nsw i64 %1233, -4
+  %1235 = inttoptr i64 %1231 to ptr
+  %1236 = load <4 x i64>, ptr %1235, align 8
+  %1237 = shl i64 %1234, 2
+  %1238 = and i64 %1237, -8
+  %1239 = add i64 %1238, %1231
+  %1240 = inttoptr i64 %1239 to ptr
+  %1241 = load <4 x i64>, ptr %1240, align 8
+  %1242 = shl i64 %1234, 3
+  %1243 = add i64 %1242, %1231
+  %1244 = inttoptr i64 %1243 to ptr
+  %1245 = load <4 x i64>, ptr %1244, align 8
+  %1246 = inttoptr i64 %1232 to ptr
   %1247 = load <4 x i64>, ptr %1246, align 8
-  %1248 = add i64 %1239, %1229
+  %1248 = add i64 %1238, %1232
   %1249 = inttoptr i64 %1248 to ptr
   %1250 = load <4 x i64>, ptr %1249, align 8
-  %1251 = icmp ne <4 x i64> %1233, %1244
-  %1252 = icmp ne <4 x i64> %1238, %1247
-  %1253 = or <4 x i1> %1251, %1252
-  %1254 = icmp ne <4 x i64> %1242, %1250
-  %1255 = or <4 x i1> %1253, %1254
-  %1256 = bitcast <4 x i1> %1255 to i4
-  %1257 = icmp ne i4 %1256, 0
-  %1258 = zext i1 %1257 to i64
-  %1259 = or i64 %1226, %1258
-  br label %1285
-1260:
-  %1261 = and i64 %1187, 2
-  %1262 = icmp eq i64 %1261, 0
-  br i1 %1262, label %1270, label %1263
+  %1251 = add i64 %1242, %1232
+  %1252 = inttoptr i64 %1251 to ptr
+  %1253 = load <4 x i64>, ptr %1252, align 8
+  %1254 = icmp ne <4 x i64> %1236, %1247
+  %1255 = icmp ne <4 x i64> %1241, %1250
+  %1256 = or <4 x i1> %1254, %1255
+  %1257 = icmp ne <4 x i64> %1245, %1253
+  %1258 = or <4 x i1> %1256, %1257
+  %1259 = bitcast <4 x i1> %1258 to i4
+  %1260 = icmp ne i4 %1259, 0
+  %1261 = zext i1 %1260 to i64
+  %1262 = or i64 %1229, %1261
+  br label %1288
 1263:
-  %1264 = inttoptr i64 %1186 to ptr
-  %1265 = load <2 x i64>, ptr %1264, align 8
-  %1266 = load <2 x i64>, ptr %1157, align 8
-  %1267 = icmp ne <2 x i64> %1265, %1266
-  %1268 = bitcast <2 x i1> %1267 to i2
-  %1269 = zext i2 %1268 to i64
-  br label %1270
-1270:
-  %1271 = phi i64 [ %1269, %1263 ], [ 0, %1260 ]
-  %1272 = phi i64 [ 16, %1263 ], [ 0, %1260 ]
-  %1273 = and i64 %1187, 1
-  %1274 = icmp eq i64 %1273, 0
-  br i1 %1274, label %1285, label %1275
-1275:
-  %1276 = add i64 %1272, %1186
-  %1277 = inttoptr i64 %1276 to ptr
-  %1278 = load i64, ptr %1277, align 8
-  %1279 = add i64 %1272, %1138
+  %1264 = and i64 %1190, 2
+  %1265 = icmp eq i64 %1264, 0
+  br i1 %1265, label %1273, label %1266
+1266:
+  %1267 = inttoptr i64 %1189 to ptr
+  %1268 = load <2 x i64>, ptr %1267, align 8
+  %1269 = load <2 x i64>, ptr %1160, align 8
+  %1270 = icmp ne <2 x i64> %1268, %1269
+  %1271 = bitcast <2 x i1> %1270 to i2
+  %1272 = zext i2 %1271 to i64
+  br label %1273
+1273:
+  %1274 = phi i64 [ %1272, %1266 ], [ 0, %1263 ]
+  %1275 = phi i64 [ 16, %1266 ], [ 0, %1263 ]
+  %1276 = and i64 %1190, 1
+  %1277 = icmp eq i64 %1276, 0
+  br i1 %1277, label %1288, label %1278
+1278:
+  %1279 = add i64 %1275, %1189
   %1280 = inttoptr i64 %1279 to ptr
   %1281 = load i64, ptr %1280, align 8
-  %1282 = icmp ne i64 %1278, %1281
-  %1283 = zext i1 %1282 to i64
-  %1284 = or i64 %1271, %1283
-  br label %1285
-1285:
-  %1286 = phi i64 [ %1259, %1225 ], [ %1284, %1275 ], [ %1271, %1270 ]
-  %1287 = icmp eq i64 %1286, 0
-  br i1 %1287, label %1436, label %1349
+  %1282 = add i64 %1275, %1141
+  %1283 = inttoptr i64 %1282 to ptr
+  %1284 = load i64, ptr %1283, align 8
+  %1285 = icmp ne i64 %1281, %1284
+  %1286 = zext i1 %1285 to i64
+  %1287 = or i64 %1274, %1286
+  br label %1288
 1288:
-  %1289 = load i64, ptr %1406, align 8
-  %1290 = add nsw i64 %1289, 1
-  store i64 %1290, ptr %1406, align 8
-  %1291 = load i64, ptr %1407, align 8
-  %1292 = load i64, ptr %249, align 8
-  %1293 = inttoptr i64 %1291 to ptr
-  %1294 = load i64, ptr %1293, align 8
-  %1295 = ashr i64 %1179, %1294
-  %1296 = shl nsw i64 %1295, 3
-  %1297 = add i64 %1291, 16
-  %1298 = add i64 %1297, %1296
-  %1299 = inttoptr i64 %1298 to ptr
-  %1300 = load i64, ptr %1299, align 8
-  %1301 = add i64 %1300, 8
+  %1289 = phi i64 [ %1262, %1228 ], [ %1287, %1278 ], [ %1274, %1273 ]
+  %1290 = icmp eq i64 %1289, 0
+  br i1 %1290, label %1440, label %1353
+1291:
+  %1292 = load i64, ptr %1410, align 8
+  %1293 = add nsw i64 %1292, 1
+  store i64 %1293, ptr %1410, align 8
+  %1294 = load i64, ptr %1411, align 8
+  %1295 = load i64, ptr %250, align 8
+  %1296 = inttoptr i64 %1294 to ptr
+  %1297 = load i64, ptr %1296, align 8
+  %1298 = ashr i64 %1182, %1297
+  %1299 = shl nsw i64 %1298, 3
+  %1300 = add i64 %1294, 16
+  %1301 = add i64 %1300, %1299
   %1302 = inttoptr i64 %1301 to ptr
   %1303 = load i64, ptr %1302, align 8
-  %1304 = add nsw i64 %1303, %1300
-  %1305 = shl nsw i64 -1, %1294
-  %1306 = xor i64 %1305, -1
-  %1307 = and i64 %1179, %1306
-  %1308 = inttoptr i64 %1300 to ptr
-  %1309 = load i64, ptr %1308, align 8
-  %1310 = mul nsw i64 %1309, %1307
-  %1311 = add nsw i64 %1304, %1310
-  %1312 = icmp slt i64 %1292, 1
-  br i1 %1312, label %1436, label %1313
-1313:
-  %1314 = add i64 %1300, 16
-  br label %1315
-1315:
-  %1316 = phi i64 [ 0, %1313 ], [ %1345, %1315 ]
-  %1317 = phi i64 [ 0, %1313 ], [ %1318, %1315 ]
-  %1318 = add nuw nsw i64 %1317, 1
-  %1319 = shl i64 %1317, 3
-  %1320 = add i64 %1314, %1319
-  %1321 = inttoptr i64 %1320 to ptr
-  %1322 = load i64, ptr %1321, align 8
-  %1323 = and i64 %1322, 15
-  %1324 = lshr i64 %1322, 4
-  %1325 = lshr i64 %1322, 7
-  %1326 = and i64 %1325, 33554431
-  %1327 = add nsw i64 %1311, %1326
-  %1328 = inttoptr i64 %1327 to ptr
-  %1329 = load i64, ptr %1328, align 1
-  %1330 = and i64 %1324, 7
-  %1331 = ashr i64 %1329, %1330
-  %1332 = shl nsw i64 -1, %1323
-  %1333 = xor i64 %1332, -1
-  %1334 = and i64 %1331, %1333
-  %1335 = ashr i64 %1322, 32
-  %1336 = add nsw i64 %1334, %1335
-  %1337 = shl nsw i64 %1336, 3
-  %1338 = add i64 %1337, %1300
-  %1339 = inttoptr i64 %1338 to ptr
-  %1340 = load i64, ptr %1339, align 8
-  %1341 = add i64 %1319, %1138
-  %1342 = inttoptr i64 %1341 to ptr
-  %1343 = load i64, ptr %1342, align 8
-  %1344 = xor i64 %1343, %1340
-  %1345 = or i64 %1344, %1316
-  %1346 = icmp eq i64 %1318, %1292
-  br i1 %1346, label %1347, label %1315
-1347:
-  %1348 = icmp eq i64 %1345, 0
-  br i1 %1348, label %1436, label %1349
-1349:
-  %1350 = add nsw i64 %1172, -1
-  %1351 = and i64 %1350, %1172
-  %1352 = icmp eq i64 %1351, 0
-  br i1 %1352, label %1353, label %1171
+  %1304 = add i64 %1303, 8
+  %1305 = inttoptr i64 %1304 to ptr
+  %1306 = load i64, ptr %1305, align 8
+  %1307 = add nsw i64 %1306, %1303
+  %1308 = shl nsw i64 -1, %1297
+  %1309 = xor i64 %1308, -1
+  %1310 = and i64 %1182, %1309
+  %1311 = inttoptr i64 %1303 to ptr
+  %1312 = load i64, ptr %1311, align 8
+  %1313 = mul nsw i64 %1312, %1310
+  %1314 = add nsw i64 %1307, %1313
+  %1315 = icmp slt i64 %1295, 1
+  br i1 %1315, label %1440, label %1316
+1316:
+  %1317 = add i64 %1303, 16
+  br label %1318
+1318:
+  %1319 = phi i64 [ 0, %1316 ], [ %1349, %1318 ]
+  %1320 = phi i64 [ 0, %1316 ], [ %1321, %1318 ]
+  %1321 = add nuw nsw i64 %1320, 1
+  %1322 = shl i64 %1320, 3
+  %1323 = add i64 %1317, %1322
+  %1324 = inttoptr i64 %1323 to ptr
+  %1325 = load i64, ptr %1324, align 8
+  %1326 = and i64 %1325, 15
+  %1327 = lshr i64 %1325, 4
+  %1328 = shl nsw i64 -1, %1326
+  %1329 = xor i64 %1328, -1
+  %1330 = ashr i64 %1325, 29
+  %1331 = and i64 %1330, -8
+  %1332 = add nsw i64 %1331, %1303
+  %1333 = lshr i64 %1325, 7
+  %1334 = and i64 %1333, 33554431
+  %1335 = add nsw i64 %1314, %1334
+  %1336 = inttoptr i64 %1335 to ptr
+  %1337 = load i64, ptr %1336, align 1
+  %1338 = and i64 %1327, 7
+  %1339 = ashr i64 %1337, %1338
+  %1340 = and i64 %1339, %1329
+  %1341 = shl nuw nsw i64 %1340, 3
+  %1342 = add i64 %1332, %1341
+  %1343 = inttoptr i64 %1342 to ptr
+  %1344 = load i64, ptr %1343, align 8
+  %1345 = add i64 %1322, %1141
+  %1346 = inttoptr i64 %1345 to ptr
+  %1347 = load i64, ptr %1346, align 8
+  %1348 = xor i64 %1347, %1344
+  %1349 = or i64 %1348, %1319
+  %1350 = icmp eq i64 %1321, %1295
+  br i1 %1350, label %1351, label %1318
+1351:
+  %1352 = icmp eq i64 %1349, 0
+  br i1 %1352, label %1440, label %1353
 1353:
-  %1354 = load <16 x i32>, ptr %1162, align 64
-  %1355 = shufflevector <16 x i32> %1354, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %1356
-1356:
-  %1357 = phi <8 x i32> [ %1355, %1353 ], [ %1164, %1158 ]
-  %1358 = icmp eq <8 x i32> %1357, zeroinitializer
-  %1359 = bitcast <8 x i1> %1358 to i8
-  %1360 = icmp eq i8 %1359, 0
-  br i1 %1360, label %1369, label %1361
-1361:
-  %1362 = load i64, ptr %1408, align 8
-  %1363 = tail call i64 @llvm.smax.i64(i64 %1160, i64 %1362)
-  store i64 %1363, ptr %1408, align 8
-  %1364 = tail call i8 @llvm.cttz.i8(i8 %1359, i1 true)
-  %1365 = shl nuw nsw i8 %1364, 3
-  %1366 = zext nneg i8 %1365 to i64
-  %1367 = add nsw i64 %1161, %1366
-  %1368 = inttoptr i64 %1367 to ptr
-  br label %1436
-1369:
-  %1370 = add nsw i64 %1159, 64
-  %1371 = and i64 %1370, %1149
-  %1372 = add nuw nsw i64 %1160, 1
-  br label %1158
+  %1354 = add nsw i64 %1175, -1
+  %1355 = and i64 %1354, %1175
+  %1356 = icmp eq i64 %1355, 0
+  br i1 %1356, label %1357, label %1174
+1357:
+  %1358 = load <16 x i32>, ptr %1165, align 64
+  %1359 = shufflevector <16 x i32> %1358, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %1360
+1360:
+  %1361 = phi <8 x i32> [ %1359, %1357 ], [ %1167, %1161 ]
+  %1362 = icmp eq <8 x i32> %1361, zeroinitializer
+  %1363 = bitcast <8 x i1> %1362 to i8
+  %1364 = icmp eq i8 %1363, 0
+  br i1 %1364, label %1373, label %1365
+1365:
+  %1366 = load i64, ptr %1412, align 8
+  %1367 = tail call i64 @llvm.smax.i64(i64 %1163, i64 %1366)
+  store i64 %1367, ptr %1412, align 8
+  %1368 = tail call i8 @llvm.cttz.i8(i8 %1363, i1 true)
+  %1369 = shl nuw nsw i8 %1368, 3
+  %1370 = zext nneg i8 %1369 to i64
+  %1371 = add nsw i64 %1164, %1370
+  %1372 = inttoptr i64 %1371 to ptr
+  br label %1440
 1373:
-  %1374 = phi i64 [ %1438, %1436 ], [ %1141, %1126 ]
-  %1375 = icmp eq i64 %1128, %779
-  br i1 %1375, label %1376, label %1377
-1376:
-  store i64 1, ptr %1409, align 8
-  br label %1394
+  %1374 = add nsw i64 %1162, 64
+  %1375 = and i64 %1374, %1152
+  %1376 = add nuw nsw i64 %1163, 1
+  br label %1161
 1377:
-  %1378 = shl nsw i64 %1128, 4
-  %1379 = add nsw i64 %1378, %776
-  %1380 = inttoptr i64 %1138 to ptr
-  %1381 = load <2 x i64>, ptr %1380, align 8
-  %1382 = inttoptr i64 %1379 to ptr
-  store <2 x i64> %1381, ptr %1382, align 8
-  %1383 = shl i64 %1130, 2
-  %1384 = add i64 %1383, %3
-  %1385 = inttoptr i64 %1384 to ptr
-  %1386 = load i32, ptr %1385, align 4
-  %1387 = shl i64 %1128, 2
-  %1388 = add i64 %1387, %784
+  %1378 = phi i64 [ %1442, %1440 ], [ %1144, %1129 ]
+  %1379 = icmp eq i64 %1131, %781
+  br i1 %1379, label %1380, label %1381
+1380:
+  store i64 1, ptr %1413, align 8
+  br label %1398
+1381:
+  %1382 = shl nsw i64 %1131, 4
+  %1383 = add nsw i64 %1382, %778
+  %1384 = inttoptr i64 %1141 to ptr
+  %1385 = load <2 x i64>, ptr %1384, align 8
+  %1386 = inttoptr i64 %1383 to ptr
+  store <2 x i64> %1385, ptr %1386, align 8
+  %1387 = shl i64 %1133, 2
+  %1388 = add i64 %1387, %3
   %1389 = inttoptr i64 %1388 to ptr
-  store i32 %1386, ptr %1389, align 4
-  %1390 = add nsw i64 %1128, 1
-  %1391 = and i64 %1136, -4294967296
-  %1392 = or i64 %1391, %1390
-  %1393 = inttoptr i64 %1374 to ptr
-  store i64 %1392, ptr %1393, align 8
-  br label %1394
-1394:
-  %1395 = phi i64 [ %1390, %1377 ], [ %779, %1376 ], [ %1128, %1436 ]
-  %1396 = icmp eq i64 %1132, 0
-  br i1 %1396, label %1112, label %1126
-1397:
-  %1398 = urem i64 %4, 60
-  %1399 = icmp ne i64 %1398, 0
-  %1400 = udiv i64 %4, 60
-  %1401 = zext i1 %1399 to i64
-  %1402 = add nuw nsw i64 %1400, %1401
-  %1403 = icmp eq i64 %1402, 0
-  br i1 %1403, label %1785, label %1404
-1404:
-  %1405 = getelementptr i8, ptr %1, i64 104
-  %1406 = getelementptr i8, ptr %1, i64 160
-  %1407 = getelementptr i8, ptr %1, i64 80
-  %1408 = getelementptr i8, ptr %1, i64 152
-  %1409 = getelementptr i8, ptr %1, i64 144
-  br label %1115
-1410:
-  %1411 = phi i64 [ %1434, %1410 ], [ 0, %1115 ]
-  %1412 = phi i64 [ %1414, %1410 ], [ %1122, %1115 ]
-  %1413 = phi i64 [ %1415, %1410 ], [ %1118, %1115 ]
-  %1414 = add nsw i64 %1412, -1
-  %1415 = add i64 %1413, 1
-  %1416 = shl i64 %1413, 3
-  %1417 = add i64 %1416, %781
-  %1418 = inttoptr i64 %1417 to ptr
-  %1419 = load i64, ptr %1418, align 8
-  %1420 = icmp eq i64 %1419, %776
-  %1421 = shl nsw i64 %1413, 4
-  %1422 = add nsw i64 %1421, %2
-  %1423 = inttoptr i64 %1419 to ptr
-  %1424 = load <2 x i64>, ptr %1423, align 8
-  %1425 = inttoptr i64 %1422 to ptr
-  %1426 = load <2 x i64>, ptr %1425, align 8
-  %1427 = icmp ne <2 x i64> %1424, %1426
-  %1428 = bitcast <2 x i1> %1427 to i2
-  %1429 = icmp ne i2 %1428, 0
-  %1430 = or i1 %1420, %1429
-  %1431 = zext i1 %1430 to i64
-  %1432 = sub nsw i64 %1413, %1118
-  %1433 = shl nuw i64 %1431, %1432
-  %1434 = or i64 %1433, %1411
-  %1435 = icmp samesign ugt i64 %1412, 1
-  br i1 %1435, label %1410, label %1124
-1436:
-  %1437 = phi ptr [ %1368, %1361 ], [ %1176, %1347 ], [ %1176, %1285 ], [ %1176, %1288 ]
-  %1438 = phi i64 [ %1367, %1361 ], [ %1175, %1347 ], [ %1175, %1285 ], [ %1175, %1288 ]
-  %1439 = load i64, ptr %1437, align 8
-  %1440 = icmp eq i64 %1439, 0
-  br i1 %1440, label %1373, label %1394
-1441:
-  br i1 %22, label %1785, label %1732
-1442:
-  %1443 = phi i64 [ %1446, %1454 ], [ %1446, %1445 ], [ %1730, %1729 ]
-  %1444 = icmp sgt i64 %1447, 1
-  br i1 %1444, label %1445, label %1785
+  %1390 = load i32, ptr %1389, align 4
+  %1391 = shl i64 %1131, 2
+  %1392 = add i64 %1391, %786
+  %1393 = inttoptr i64 %1392 to ptr
+  store i32 %1390, ptr %1393, align 4
+  %1394 = add nsw i64 %1131, 1
+  %1395 = and i64 %1139, -4294967296
+  %1396 = or i64 %1395, %1394
+  %1397 = inttoptr i64 %1378 to ptr
+  store i64 %1396, ptr %1397, align 8
+  br label %1398
+1398:
+  %1399 = phi i64 [ %1394, %1381 ], [ %781, %1380 ], [ %1131, %1440 ]
+  %1400 = icmp eq i64 %1135, 0
+  br i1 %1400, label %1115, label %1129
+1401:
+  %1402 = urem i64 %4, 60
+  %1403 = icmp ne i64 %1402, 0
+  %1404 = udiv i64 %4, 60
+  %1405 = zext i1 %1403 to i64
+  %1406 = add nuw nsw i64 %1404, %1405
+  %1407 = icmp eq i64 %1406, 0
+  br i1 %1407, label %1790, label %1408
+1408:
+  %1409 = getelementptr i8, ptr %1, i64 104
+  %1410 = getelementptr i8, ptr %1, i64 160
+  %1411 = getelementptr i8, ptr %1, i64 80
+  %1412 = getelementptr i8, ptr %1, i64 152
+  %1413 = getelementptr i8, ptr %1, i64 144
+  br label %1118
+1414:
+  %1415 = phi i64 [ %1438, %1414 ], [ 0, %1118 ]
+  %1416 = phi i64 [ %1418, %1414 ], [ %1125, %1118 ]
+  %1417 = phi i64 [ %1419, %1414 ], [ %1121, %1118 ]
+  %1418 = add nsw i64 %1416, -1
+  %1419 = add i64 %1417, 1
+  %1420 = shl i64 %1417, 3
+  %1421 = add i64 %1420, %783
+  %1422 = inttoptr i64 %1421 to ptr
+  %1423 = load i64, ptr %1422, align 8
+  %1424 = icmp eq i64 %1423, %778
+  %1425 = shl nsw i64 %1417, 4
+  %1426 = add nsw i64 %1425, %2
+  %1427 = inttoptr i64 %1423 to ptr
+  %1428 = load <2 x i64>, ptr %1427, align 8
+  %1429 = inttoptr i64 %1426 to ptr
+  %1430 = load <2 x i64>, ptr %1429, align 8
+  %1431 = icmp ne <2 x i64> %1428, %1430
+  %1432 = bitcast <2 x i1> %1431 to i2
+  %1433 = icmp ne i2 %1432, 0
+  %1434 = or i1 %1424, %1433
+  %1435 = zext i1 %1434 to i64
+  %1436 = sub nsw i64 %1417, %1121
+  %1437 = shl nuw i64 %1435, %1436
+  %1438 = or i64 %1437, %1415
+  %1439 = icmp samesign ugt i64 %1416, 1
+  br i1 %1439, label %1414, label %1127
+1440:
+  %1441 = phi ptr [ %1372, %1365 ], [ %1179, %1351 ], [ %1179, %1288 ], [ %1179, %1291 ]
+  %1442 = phi i64 [ %1371, %1365 ], [ %1178, %1351 ], [ %1178, %1288 ], [ %1178, %1291 ]
+  %1443 = load i64, ptr %1441, align 8
+  %1444 = icmp eq i64 %1443, 0
+  br i1 %1444, label %1377, label %1398
 1445:
-  %1446 = phi i64 [ %777, %1739 ], [ %1443, %1442 ]
-  %1447 = phi i64 [ %1737, %1739 ], [ %1449, %1442 ]
-  %1448 = phi i64 [ 0, %1739 ], [ %1450, %1442 ]
-  %1449 = add nsw i64 %1447, -1
-  %1450 = add i64 %1448, 60
-  %1451 = tail call i64 @llvm.smin.i64(i64 %1450, i64 %4)
-  %1452 = sub i64 %1451, %1448
-  %1453 = icmp slt i64 %1452, 1
-  br i1 %1453, label %1442, label %1745
-1454:
-  %1455 = icmp eq i64 %1778, 0
-  br i1 %1455, label %1442, label %1456
-1456:
-  %1457 = phi i64 [ %1462, %1729 ], [ %1778, %1454 ]
-  %1458 = phi i64 [ %1730, %1729 ], [ %1446, %1454 ]
-  %1459 = tail call i64 @llvm.cttz.i64(i64 %1457, i1 true)
-  %1460 = add nsw i64 %1459, %1448
-  %1461 = add nsw i64 %1457, -1
-  %1462 = and i64 %1461, %1457
-  %1463 = shl i64 %1460, 3
-  %1464 = add i64 %1463, %780
-  %1465 = inttoptr i64 %1464 to ptr
-  %1466 = load i64, ptr %1465, align 8
-  %1467 = mul nsw i64 %1460, 24
-  %1468 = add nsw i64 %1467, %2
-  %1469 = add i64 %1463, %782
-  %1470 = inttoptr i64 %1469 to ptr
-  %1471 = load i64, ptr %1470, align 8
-  %1472 = inttoptr i64 %1471 to ptr
-  %1473 = load i64, ptr %1472, align 8
-  %1474 = icmp eq i64 %1473, 0
-  br i1 %1474, label %1703, label %1475
-1475:
-  %1476 = load i64, ptr %10, align 8
-  %1477 = load i64, ptr %1740, align 8
-  %1478 = shl i64 64, %1477
-  %1479 = add nsw i64 %1478, -1
-  %1480 = sub nsw i64 64, %1477
-  %1481 = lshr i64 %1466, %1480
-  %1482 = shl nsw i64 %1481, 6
-  %1483 = lshr i64 %1466, 32
-  %1484 = trunc nuw i64 %1483 to i32
-  %1485 = insertelement <8 x i32> poison, i32 %1484, i64 0
-  %1486 = shufflevector <8 x i32> %1485, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1487 = inttoptr i64 %1468 to ptr
-  br label %1488
-1488:
-  %1489 = phi i64 [ 0, %1475 ], [ %1702, %1699 ]
-  %1490 = phi i64 [ %1482, %1475 ], [ %1701, %1699 ]
-  %1491 = add nsw i64 %1490, %1476
-  %1492 = inttoptr i64 %1491 to ptr
-  %1493 = load <16 x i32>, ptr %1492, align 64
-  %1494 = shufflevector <16 x i32> %1493, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1495 = icmp eq <8 x i32> %1494, %1486
-  %1496 = bitcast <8 x i1> %1495 to i8
-  %1497 = icmp eq i8 %1496, 0
-  br i1 %1497, label %1686, label %1498
-1498:
-  %1499 = zext i8 %1496 to i64
-  %1500 = load i64, ptr %20, align 8
-  br label %1501
-1501:
-  %1502 = phi i64 [ %1499, %1498 ], [ %1681, %1679 ]
-  %1503 = tail call i64 @llvm.cttz.i64(i64 %1502, i1 true)
-  %1504 = shl nuw nsw i64 %1503, 3
-  %1505 = add nsw i64 %1504, %1491
-  %1506 = inttoptr i64 %1505 to ptr
-  %1507 = load i64, ptr %1506, align 8
-  %1508 = and i64 %1507, 4294967295
-  %1509 = add nsw i64 %1508, -1
-  %1510 = icmp sgt i64 %1508, %1500
-  br i1 %1510, label %1511, label %1618
-1511:
-  %1512 = load i64, ptr %8, align 8
-  %1513 = load i64, ptr %1, align 8
-  %1514 = shl nsw i64 %1509, 3
-  %1515 = mul i64 %1514, %1513
-  %1516 = add nsw i64 %1515, %1512
-  %1517 = load i64, ptr %249, align 8
-  %1518 = icmp sgt i64 %1517, 3
-  br i1 %1518, label %1519, label %1590
-1519:
-  %1520 = tail call i64 @llvm.usub.sat.i64(i64 %1517, i64 12)
-  %1521 = icmp ult i64 %1517, 13
-  br i1 %1521, label %1555, label %1522
-1522:
-  %1523 = phi i64 [ %1552, %1522 ], [ 0, %1519 ]
-  %1524 = phi i64 [ %1553, %1522 ], [ 0, %1519 ]
-  %1525 = shl nsw i64 %1524, 3
-  %1526 = add nsw i64 %1525, %1516
-  %1527 = add nsw i64 %1525, %1468
-  %1528 = inttoptr i64 %1526 to ptr
-  %1529 = load <4 x i64>, ptr %1528, align 8
-  %1530 = add i64 %1526, 32
-  %1531 = inttoptr i64 %1530 to ptr
-  %1532 = load <4 x i64>, ptr %1531, align 8
-  %1533 = add i64 %1526, 64
-  %1534 = inttoptr i64 %1533 to ptr
-  %1535 = load <4 x i64>, ptr %1534, align 8
-  %1536 = inttoptr i64 %1527 to ptr
-  %1537 = load <4 x i64>, ptr %1536, align 8
-  %1538 = add i64 %1527, 32
-  %1539 = inttoptr i64 %1538 to ptr
-  %1540 = load <4 x i64>, ptr %1539, align 8
-  %1541 = add i64 %1527, 64
-  %1542 = inttoptr i64 %1541 to ptr
-  %1543 = load <4 x i64>, ptr %1542, align 8
-  %1544 = icmp ne <4 x i64> %1529, %1537
-  %1545 = icmp ne <4 x i64> %1532, %1540
-  %1546 = or <4 x i1> %1544, %1545
-  %1547 = icmp ne <4 x i64> %1535, %1543
-  %1548 = or <4 x i1> %1546, %1547
-  %1549 = bitcast <4 x i1> %1548 to i4
-  %1550 = icmp ne i4 %1549, 0
-  %1551 = zext i1 %1550 to i64
-  %1552 = or i64 %1523, %1551
-  %1553 = add nuw nsw i64 %1524, 12
-  %1554 = icmp slt i64 %1553, %1520
-  br i1 %1554, label %1522, label %1555
-1555:
-  %1556 = phi i64 [ 0, %1519 ], [ %1552, %1522 ]
-  %1557 = shl nsw i64 %1520, 3
-  %1558 = add nsw i64 %1516, %1557
-  %1559 = add nsw i64 %1557, %1468
-  %1560 = sub nsw i64 %1517, %1520
-  %1561 = add nsw i64 %1560, -4
-  %1562 = inttoptr i64 %1558 to ptr
-  %1563 = load <4 x i64>, ptr %1562, align 8
-  %1564 = shl i64 %1561, 2
-  %1565 = and i64 %1564, -8
-  %1566 = add i64 %1565, %1558
-  %1567 = inttoptr i64 %1566 to ptr
-  %1568 = load <4 x i64>, ptr %1567, align 8
-  %1569 = shl i64 %1561, 3
-  %1570 = add i64 %1569, %1558
+  br i1 %22, label %1790, label %1737
+1446:
+  %1447 = phi i64 [ %1450, %1458 ], [ %1450, %1449 ], [ %1735, %1734 ]
+  %1448 = icmp sgt i64 %1451, 1
+  br i1 %1448, label %1449, label %1790
+1449:
+  %1450 = phi i64 [ %779, %1744 ], [ %1447, %1446 ]
+  %1451 = phi i64 [ %1742, %1744 ], [ %1453, %1446 ]
+  %1452 = phi i64 [ 0, %1744 ], [ %1454, %1446 ]
+  %1453 = add nsw i64 %1451, -1
+  %1454 = add i64 %1452, 60
+  %1455 = tail call i64 @llvm.smin.i64(i64 %1454, i64 %4)
+  %1456 = sub i64 %1455, %1452
+  %1457 = icmp slt i64 %1456, 1
+  br i1 %1457, label %1446, label %1750
+1458:
+  %1459 = icmp eq i64 %1783, 0
+  br i1 %1459, label %1446, label %1460
+1460:
+  %1461 = phi i64 [ %1466, %1734 ], [ %1783, %1458 ]
+  %1462 = phi i64 [ %1735, %1734 ], [ %1450, %1458 ]
+  %1463 = tail call i64 @llvm.cttz.i64(i64 %1461, i1 true)
+  %1464 = add nsw i64 %1463, %1452
+  %1465 = add nsw i64 %1461, -1
+  %1466 = and i64 %1465, %1461
+  %1467 = shl i64 %1464, 3
+  %1468 = add i64 %1467, %782
+  %1469 = inttoptr i64 %1468 to ptr
+  %1470 = load i64, ptr %1469, align 8
+  %1471 = mul nsw i64 %1464, 24
+  %1472 = add nsw i64 %1471, %2
+  %1473 = add i64 %1467, %784
+  %1474 = inttoptr i64 %1473 to ptr
+  %1475 = load i64, ptr %1474, align 8
+  %1476 = inttoptr i64 %1475 to ptr
+  %1477 = load i64, ptr %1476, align 8
+  %1478 = icmp eq i64 %1477, 0
+  br i1 %1478, label %1708, label %1479
+1479:
+  %1480 = load i64, ptr %10, align 8
+  %1481 = load i64, ptr %1745, align 8
+  %1482 = shl i64 64, %1481
+  %1483 = add nsw i64 %1482, -1
+  %1484 = sub nsw i64 64, %1481
+  %1485 = lshr i64 %1470, %1484
+  %1486 = shl nsw i64 %1485, 6
+  %1487 = lshr i64 %1470, 32
+  %1488 = trunc nuw i64 %1487 to i32
+  %1489 = insertelement <8 x i32> poison, i32 %1488, i64 0
+  %1490 = shufflevector <8 x i32> %1489, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1491 = inttoptr i64 %1472 to ptr
+  br label %1492
+1492:
+  %1493 = phi i64 [ 0, %1479 ], [ %1707, %1704 ]
+  %1494 = phi i64 [ %1486, %1479 ], [ %1706, %1704 ]
+  %1495 = add nsw i64 %1494, %1480
+  %1496 = inttoptr i64 %1495 to ptr
+  %1497 = load <16 x i32>, ptr %1496, align 64
+  %1498 = shufflevector <16 x i32> %1497, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1499 = icmp eq <8 x i32> %1498, %1490
+  %1500 = bitcast <8 x i1> %1499 to i8
+  %1501 = icmp eq i8 %1500, 0
+  br i1 %1501, label %1691, label %1502
+1502:
+  %1503 = zext i8 %1500 to i64
+  %1504 = load i64, ptr %20, align 8
+  br label %1505
+1505:
+  %1506 = phi i64 [ %1503, %1502 ], [ %1686, %1684 ]
+  %1507 = tail call i64 @llvm.cttz.i64(i64 %1506, i1 true)
+  %1508 = shl nuw nsw i64 %1507, 3
+  %1509 = add nsw i64 %1508, %1495
+  %1510 = inttoptr i64 %1509 to ptr
+  %1511 = load i64, ptr %1510, align 8
+  %1512 = and i64 %1511, 4294967295
+  %1513 = add nsw i64 %1512, -1
+  %1514 = icmp sgt i64 %1512, %1504
+  br i1 %1514, label %1515, label %1622
+1515:
+  %1516 = load i64, ptr %8, align 8
+  %1517 = load i64, ptr %1, align 8
+  %1518 = shl nsw i64 %1513, 3
+  %1519 = mul i64 %1518, %1517
+  %1520 = add nsw i64 %1519, %1516
+  %1521 = load i64, ptr %250, align 8
+  %1522 = icmp sgt i64 %1521, 3
+  br i1 %1522, label %1523, label %1594
+1523:
+  %1524 = tail call i64 @llvm.usub.sat.i64(i64 %1521, i64 12)
+  %1525 = icmp ult i64 %1521, 13
+  br i1 %1525, label %1559, label %1526
+1526:
+  %1527 = phi i64 [ %1556, %1526 ], [ 0, %1523 ]
+  %1528 = phi i64 [ %1557, %1526 ], [ 0, %1523 ]
+  %1529 = shl nsw i64 %1528, 3
+  %1530 = add nsw i64 %1529, %1520
+  %1531 = add nsw i64 %1529, %1472
+  %1532 = inttoptr i64 %1530 to ptr
+  %1533 = load <4 x i64>, ptr %1532, align 8
+  %1534 = add i64 %1530, 32
+  %1535 = inttoptr i64 %1534 to ptr
+  %1536 = load <4 x i64>, ptr %1535, align 8
+  %1537 = add i64 %1530, 64
+  %1538 = inttoptr i64 %1537 to ptr
+  %1539 = load <4 x i64>, ptr %1538, align 8
+  %1540 = inttoptr i64 %1531 to ptr
+  %1541 = load <4 x i64>, ptr %1540, align 8
+  %1542 = add i64 %1531, 32
+  %1543 = inttoptr i64 %1542 to ptr
+  %1544 = load <4 x i64>, ptr %1543, align 8
+  %1545 = add i64 %1531, 64
+  %1546 = inttoptr i64 %1545 to ptr
+  %1547 = load <4 x i64>, ptr %1546, align 8
+  %1548 = icmp ne <4 x i64> %1533, %1541
+  %1549 = icmp ne <4 x i64> %1536, %1544
+  %1550 = or <4 x i1> %1548, %1549
+  %1551 = icmp ne <4 x i64> %1539, %1547
+  %1552 = or <4 x i1> %1550, %1551
+  %1553 = bitcast <4 x i1> %1552 to i4
+  %1554 = icmp ne i4 %1553, 0
+  %1555 = zext i1 %1554 to i64
+  %1556 = or i64 %1527, %1555
+  %1557 = add nuw nsw i64 %1528, 12
+  %1558 = icmp slt i64 %1557, %1524
+  br i1 %1558, label %1526, label %1559
+1559:
+  %1560 = phi i64 [ 0, %1523 ], [ %1556, %1526 ]
+  %1561 = shl nsw i64 %1524, 3
+  %1562 = add nsw i64 %1520, %1561
+  %1563 = add nsw i64 %1561, %1472
+  %1564 = sub nsw i64 %1521, %1524
+  %1565 = add nsw i64 %1564, -4
+  %1566 = inttoptr i64 %1562 to ptr
+  %1567 = load <4 x i64>, ptr %1566, align 8
+  %1568 = shl i64 %1565, 2
+  %1569 = and i64 %1568, -8
+  %1570 = add i64 %1569, %1562
   %1571 = inttoptr i64 %1570 to ptr
   %1572 = load <4 x i64>, ptr %1571, align 8
-  %1573 = inttoptr i64 %1559 to ptr
-  %1574 = load <4 x i64>, ptr %1573, align 8
-  %1575 = add i64 %1565, %1559
-  %1576 = inttoptr i64 %1575 to ptr
-  %1577 = load <4 x i64>, ptr %1576, align 8
-  %1578 = add i64 %1569, %1559
-  %1579 = inttoptr i64 %1578 to ptr
-  %1580 = load <4 x i64>, ptr %1579, align 8
-  %1581 = icmp ne <4 x i64> %1563, %1574
-  %1582 = icmp ne <4 x i64> %1568, %1577
-  %1583 = or <4 x i1> %1581, %1582
-  %1584 = icmp ne <4 x i64> %1572, %1580
-  %1585 = or <4 x i1> %1583, %1584
-  %1586 = bitcast <4 x i1> %1585 to i4
-  %1587 = icmp ne i4 %1586, 0
-  %1588 = zext i1 %1587 to i64
-  %1589 = or i64 %1556, %1588
-  br label %1615
-1590:
-  %1591 = and i64 %1517, 2
-  %1592 = icmp eq i64 %1591, 0
-  br i1 %1592, label %1600, label %1593
-1593:
-  %1594 = inttoptr i64 %1516 to ptr
-  %1595 = load <2 x i64>, ptr %1594, align 8
-  %1596 = load <2 x i64>, ptr %1487, align 8
-  %1597 = icmp ne <2 x i64> %1595, %1596
-  %1598 = bitcast <2 x i1> %1597 to i2
-  %1599 = zext i2 %1598 to i64
-  br label %1600
-1600:
-  %1601 = phi i64 [ 16, %1593 ], [ 0, %1590 ]
-  %1602 = phi i64 [ %1599, %1593 ], [ 0, %1590 ]
-  %1603 = and i64 %1517, 1
-  %1604 = icmp eq i64 %1603, 0
-  br i1 %1604, label %1615, label %1605
-1605:
-  %1606 = add i64 %1601, %1516
-  %1607 = inttoptr i64 %1606 to ptr
-  %1608 = load i64, ptr %1607, align 8
-  %1609 = add i64 %1601, %1468
-  %1610 = inttoptr i64 %1609 to ptr
-  %1611 = load i64, ptr %1610, align 8
-  %1612 = icmp ne i64 %1608, %1611
-  %1613 = zext i1 %1612 to i64
-  %1614 = or i64 %1602, %1613
-  br label %1615
-1615:
-  %1616 = phi i64 [ %1589, %1555 ], [ %1614, %1605 ], [ %1602, %1600 ]
-  %1617 = icmp eq i64 %1616, 0
-  br i1 %1617, label %1780, label %1679
-1618:
-  %1619 = load i64, ptr %1741, align 8
-  %1620 = add nsw i64 %1619, 1
-  store i64 %1620, ptr %1741, align 8
-  %1621 = load i64, ptr %1742, align 8
-  %1622 = load i64, ptr %249, align 8
-  %1623 = inttoptr i64 %1621 to ptr
-  %1624 = load i64, ptr %1623, align 8
-  %1625 = ashr i64 %1509, %1624
-  %1626 = shl nsw i64 %1625, 3
-  %1627 = add i64 %1621, 16
-  %1628 = add i64 %1627, %1626
-  %1629 = inttoptr i64 %1628 to ptr
-  %1630 = load i64, ptr %1629, align 8
-  %1631 = add i64 %1630, 8
-  %1632 = inttoptr i64 %1631 to ptr
-  %1633 = load i64, ptr %1632, align 8
-  %1634 = add nsw i64 %1633, %1630
-  %1635 = shl nsw i64 -1, %1624
-  %1636 = xor i64 %1635, -1
-  %1637 = and i64 %1509, %1636
-  %1638 = inttoptr i64 %1630 to ptr
-  %1639 = load i64, ptr %1638, align 8
-  %1640 = mul nsw i64 %1639, %1637
-  %1641 = add nsw i64 %1634, %1640
-  %1642 = icmp slt i64 %1622, 1
-  br i1 %1642, label %1780, label %1643
-1643:
-  %1644 = add i64 %1630, 16
-  br label %1645
-1645:
-  %1646 = phi i64 [ 0, %1643 ], [ %1675, %1645 ]
-  %1647 = phi i64 [ 0, %1643 ], [ %1648, %1645 ]
-  %1648 = add nuw nsw i64 %1647, 1
-  %1649 = shl i64 %1647, 3
-  %1650 = add i64 %1644, %1649
-  %1651 = inttoptr i64 %1650 to ptr
-  %1652 = load i64, ptr %1651, align 8
-  %1653 = and i64 %1652, 15
-  %1654 = lshr i64 %1652, 4
-  %1655 = lshr i64 %1652, 7
-  %1656 = and i64 %1655, 33554431
-  %1657 = add nsw i64 %1641, %1656
-  %1658 = inttoptr i64 %1657 to ptr
-  %1659 = load i64, ptr %1658, align 1
-  %1660 = and i64 %1654, 7
-  %1661 = ashr i64 %1659, %1660
-  %1662 = shl nsw i64 -1, %1653
-  %1663 = xor i64 %1662, -1
-  %1664 = and i64 %1661, %1663
-  %1665 = ashr i64 %1652, 32
-  %1666 = add nsw i64 %1664, %1665
-  %1667 = shl nsw i64 %1666, 3
-  %1668 = add i64 %1667, %1630
-  %1669 = inttoptr i64 %1668 to ptr
-  %1670 = load i64, ptr %1669, align 8
-  %1671 = add i64 %1649, %1468
-  %1672 = inttoptr i64 %1671 to ptr
-  %1673 = load i64, ptr %1672, align 8
-  %1674 = xor i64 %1673, %1670
-  %1675 = or i64 %1674, %1646
-  %1676 = icmp eq i64 %1648, %1622
-  br i1 %1676, label %1677, label %1645
-1677:
-  %1678 = icmp eq i64 %1675, 0
-  br i1 %1678, label %1780, label %1679
-1679:
-  %1680 = add nsw i64 %1502, -1
-  %1681 = and i64 %1680, %1502
-  %1682 = icmp eq i64 %1681, 0
-  br i1 %1682, label %1683, label %1501
-1683:
-  %1684 = load <16 x i32>, ptr %1492, align 64
-  %1685 = shufflevector <16 x i32> %1684, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %1686
-1686:
-  %1687 = phi <8 x i32> [ %1685, %1683 ], [ %1494, %1488 ]
-  %1688 = icmp eq <8 x i32> %1687, zeroinitializer
-  %1689 = bitcast <8 x i1> %1688 to i8
-  %1690 = icmp eq i8 %1689, 0
-  br i1 %1690, label %1699, label %1691
+  %1573 = shl i64 %1565, 3
+  %1574 = add i64 %1573, %1562
+  %1575 = inttoptr i64 %1574 to ptr
+  %1576 = load <4 x i64>, ptr %1575, align 8
+  %1577 = inttoptr i64 %1563 to ptr
+  %1578 = load <4 x i64>, ptr %1577, align 8
+  %1579 = add i64 %1569, %1563
+  %1580 = inttoptr i64 %1579 to ptr
+  %1581 = load <4 x i64>, ptr %1580, align 8
+  %1582 = add i64 %1573, %1563
+  %1583 = inttoptr i64 %1582 to ptr
+  %1584 = load <4 x i64>, ptr %1583, align 8
+  %1585 = icmp ne <4 x i64> %1567, %1578
+  %1586 = icmp ne <4 x i64> %1572, %1581
+  %1587 = or <4 x i1> %1585, %1586
+  %1588 = icmp ne <4 x i64> %1576, %1584
+  %1589 = or <4 x i1> %1587, %1588
+  %1590 = bitcast <4 x i1> %1589 to i4
+  %1591 = icmp ne i4 %1590, 0
+  %1592 = zext i1 %1591 to i64
+  %1593 = or i64 %1560, %1592
+  br label %1619
+1594:
+  %1595 = and i64 %1521, 2
+  %1596 = icmp eq i64 %1595, 0
+  br i1 %1596, label %1604, label %1597
+1597:
+  %1598 = inttoptr i64 %1520 to ptr
+  %1599 = load <2 x i64>, ptr %1598, align 8
+  %1600 = load <2 x i64>, ptr %1491, align 8
+  %1601 = icmp ne <2 x i64> %1599, %1600
+  %1602 = bitcast <2 x i1> %1601 to i2
+  %1603 = zext i2 %1602 to i64
+  br label %1604
+1604:
+  %1605 = phi i64 [ 16, %1597 ], [ 0, %1594 ]
+  %1606 = phi i64 [ %1603, %1597 ], [ 0, %1594 ]
+  %1607 = and i64 %1521, 1
+  %1608 = icmp eq i64 %1607, 0
+  br i1 %1608, label %1619, label %1609
+1609:
+  %1610 = add i64 %1605, %1520
+  %1611 = inttoptr i64 %1610 to ptr
+  %1612 = load i64, ptr %1611, align 8
+  %1613 = add i64 %1605, %1472
+  %1614 = inttoptr i64 %1613 to ptr
+  %1615 = load i64, ptr %1614, align 8
+  %1616 = icmp ne i64 %1612, %1615
+  %1617 = zext i1 %1616 to i64
+  %1618 = or i64 %1606, %1617
+  br label %1619
+1619:
+  %1620 = phi i64 [ %1593, %1559 ], [ %1618, %1609 ], [ %1606, %1604 ]
+  %1621 = icmp eq i64 %1620, 0
+  br i1 %1621, label %1785, label %1684
+1622:
+  %1623 = load i64, ptr %1746, align 8
+  %1624 = add nsw i64 %1623, 1
+  store i64 %1624, ptr %1746, align 8
+  %1625 = load i64, ptr %1747, align 8
+  %1626 = load i64, ptr %250, align 8
+  %1627 = inttoptr i64 %1625 to ptr
+  %1628 = load i64, ptr %1627, align 8
+  %1629 = ashr i64 %1513, %1628
+  %1630 = shl nsw i64 %1629, 3
+  %1631 = add i64 %1625, 16
+  %1632 = add i64 %1631, %1630
+  %1633 = inttoptr i64 %1632 to ptr
+  %1634 = load i64, ptr %1633, align 8
+  %1635 = add i64 %1634, 8
+  %1636 = inttoptr i64 %1635 to ptr
+  %1637 = load i64, ptr %1636, align 8
+  %1638 = add nsw i64 %1637, %1634
+  %1639 = shl nsw i64 -1, %1628
+  %1640 = xor i64 %1639, -1
+  %1641 = and i64 %1513, %1640
+  %1642 = inttoptr i64 %1634 to ptr
+  %1643 = load i64, ptr %1642, align 8
+  %1644 = mul nsw i64 %1643, %1641
+  %1645 = add nsw i64 %1638, %1644
+  %1646 = icmp slt i64 %1626, 1
+  br i1 %1646, label %1785, label %1647
+1647:
+  %1648 = add i64 %1634, 16
+  br label %1649
+1649:
+  %1650 = phi i64 [ 0, %1647 ], [ %1680, %1649 ]
+  %1651 = phi i64 [ 0, %1647 ], [ %1652, %1649 ]
+  %1652 = add nuw nsw i64 %1651, 1
+  %1653 = shl i64 %1651, 3
+  %1654 = add i64 %1648, %1653
+  %1655 = inttoptr i64 %1654 to ptr
+  %1656 = load i64, ptr %1655, align 8
+  %1657 = and i64 %1656, 15
+  %1658 = lshr i64 %1656, 4
+  %1659 = shl nsw i64 -1, %1657
+  %1660 = xor i64 %1659, -1
+  %1661 = ashr i64 %1656, 29
+  %1662 = and i64 %1661, -8
+  %1663 = add nsw i64 %1662, %1634
+  %1664 = lshr i64 %1656, 7
+  %1665 = and i64 %1664, 33554431
+  %1666 = add nsw i64 %1645, %1665
+  %1667 = inttoptr i64 %1666 to ptr
+  %1668 = load i64, ptr %1667, align 1
+  %1669 = and i64 %1658, 7
+  %1670 = ashr i64 %1668, %1669
+  %1671 = and i64 %1670, %1660
+  %1672 = shl nuw nsw i64 %1671, 3
+  %1673 = add i64 %1663, %1672
+  %1674 = inttoptr i64 %1673 to ptr
+  %1675 = load i64, ptr %1674, align 8
+  %1676 = add i64 %1653, %1472
+  %1677 = inttoptr i64 %1676 to ptr
+  %1678 = load i64, ptr %1677, align 8
+  %1679 = xor i64 %1678, %1675
+  %1680 = or i64 %1679, %1650
+  %1681 = icmp eq i64 %1652, %1626
+  br i1 %1681, label %1682, label %1649
+1682:
+  %1683 = icmp eq i64 %1680, 0
+  br i1 %1683, label %1785, label %1684
+1684:
+  %1685 = add nsw i64 %1506, -1
+  %1686 = and i64 %1685, %1506
+  %1687 = icmp eq i64 %1686, 0
+  br i1 %1687, label %1688, label %1505
+1688:
+  %1689 = load <16 x i32>, ptr %1496, align 64
+  %1690 = shufflevector <16 x i32> %1689, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %1691
 1691:
-  %1692 = load i64, ptr %1743, align 8
-  %1693 = tail call i64 @llvm.smax.i64(i64 %1489, i64 %1692)
-  store i64 %1693, ptr %1743, align 8
-  %1694 = tail call i8 @llvm.cttz.i8(i8 %1689, i1 true)
-  %1695 = shl nuw nsw i8 %1694, 3
-  %1696 = zext nneg i8 %1695 to i64
-  %1697 = add nsw i64 %1491, %1696
-  %1698 = inttoptr i64 %1697 to ptr
-  br label %1780
-1699:
-  %1700 = add nsw i64 %1490, 64
-  %1701 = and i64 %1700, %1479
-  %1702 = add nuw nsw i64 %1489, 1
-  br label %1488
-1703:
-  %1704 = phi i64 [ %1782, %1780 ], [ %1471, %1456 ]
-  %1705 = icmp eq i64 %1458, %779
-  br i1 %1705, label %1706, label %1707
-1706:
-  store i64 1, ptr %1744, align 8
-  br label %1729
-1707:
-  %1708 = mul nsw i64 %1458, 24
-  %1709 = add nsw i64 %1708, %776
-  %1710 = inttoptr i64 %1468 to ptr
-  %1711 = load <2 x i64>, ptr %1710, align 8
-  %1712 = inttoptr i64 %1709 to ptr
-  store <2 x i64> %1711, ptr %1712, align 8
-  %1713 = add i64 %1468, 16
-  %1714 = inttoptr i64 %1713 to ptr
-  %1715 = load i64, ptr %1714, align 8
-  %1716 = add i64 %1709, 16
-  %1717 = inttoptr i64 %1716 to ptr
-  store i64 %1715, ptr %1717, align 8
-  %1718 = shl i64 %1460, 2
-  %1719 = add i64 %1718, %3
-  %1720 = inttoptr i64 %1719 to ptr
-  %1721 = load i32, ptr %1720, align 4
-  %1722 = shl i64 %1458, 2
-  %1723 = add i64 %1722, %784
-  %1724 = inttoptr i64 %1723 to ptr
-  store i32 %1721, ptr %1724, align 4
-  %1725 = add nsw i64 %1458, 1
-  %1726 = and i64 %1466, -4294967296
-  %1727 = or i64 %1726, %1725
-  %1728 = inttoptr i64 %1704 to ptr
-  store i64 %1727, ptr %1728, align 8
-  br label %1729
-1729:
-  %1730 = phi i64 [ %1725, %1707 ], [ %779, %1706 ], [ %1458, %1780 ]
-  %1731 = icmp eq i64 %1462, 0
-  br i1 %1731, label %1442, label %1456
-1732:
-  %1733 = urem i64 %4, 60
-  %1734 = icmp ne i64 %1733, 0
-  %1735 = udiv i64 %4, 60
-  %1736 = zext i1 %1734 to i64
-  %1737 = add nuw nsw i64 %1735, %1736
-  %1738 = icmp eq i64 %1737, 0
-  br i1 %1738, label %1785, label %1739
-1739:
-  %1740 = getelementptr i8, ptr %1, i64 104
-  %1741 = getelementptr i8, ptr %1, i64 160
-  %1742 = getelementptr i8, ptr %1, i64 80
-  %1743 = getelementptr i8, ptr %1, i64 152
-  %1744 = getelementptr i8, ptr %1, i64 144
-  br label %1445
-1745:
-  %1746 = phi i64 [ %1778, %1745 ], [ 0, %1445 ]
-  %1747 = phi i64 [ %1749, %1745 ], [ %1452, %1445 ]
-  %1748 = phi i64 [ %1750, %1745 ], [ %1448, %1445 ]
-  %1749 = add nsw i64 %1747, -1
-  %1750 = add i64 %1748, 1
-  %1751 = shl i64 %1748, 3
-  %1752 = add i64 %1751, %781
-  %1753 = inttoptr i64 %1752 to ptr
-  %1754 = load i64, ptr %1753, align 8
-  %1755 = icmp eq i64 %1754, %776
-  %1756 = mul nsw i64 %1748, 24
-  %1757 = add nsw i64 %1756, %2
-  %1758 = inttoptr i64 %1754 to ptr
-  %1759 = load <2 x i64>, ptr %1758, align 8
-  %1760 = inttoptr i64 %1757 to ptr
-  %1761 = load <2 x i64>, ptr %1760, align 8
-  %1762 = icmp ne <2 x i64> %1759, %1761
-  %1763 = bitcast <2 x i1> %1762 to i2
-  %1764 = add i64 %1754, 16
-  %1765 = inttoptr i64 %1764 to ptr
-  %1766 = load i64, ptr %1765, align 8
-  %1767 = add i64 %1757, 16
-  %1768 = inttoptr i64 %1767 to ptr
-  %1769 = load i64, ptr %1768, align 8
-  %1770 = icmp ne i64 %1766, %1769
-  %1771 = zext i1 %1770 to i2
-  %1772 = or i2 %1771, %1763
-  %1773 = icmp ne i2 %1772, 0
-  %1774 = or i1 %1755, %1773
-  %1775 = zext i1 %1774 to i64
-  %1776 = sub nsw i64 %1748, %1448
-  %1777 = shl nuw i64 %1775, %1776
-  %1778 = or i64 %1777, %1746
-  %1779 = icmp samesign ugt i64 %1747, 1
-  br i1 %1779, label %1745, label %1454
-1780:
-  %1781 = phi ptr [ %1698, %1691 ], [ %1506, %1677 ], [ %1506, %1615 ], [ %1506, %1618 ]
-  %1782 = phi i64 [ %1697, %1691 ], [ %1505, %1677 ], [ %1505, %1615 ], [ %1505, %1618 ]
-  %1783 = load i64, ptr %1781, align 8
-  %1784 = icmp eq i64 %1783, 0
-  br i1 %1784, label %1703, label %1729
+  %1692 = phi <8 x i32> [ %1690, %1688 ], [ %1498, %1492 ]
+  %1693 = icmp eq <8 x i32> %1692, zeroinitializer
+  %1694 = bitcast <8 x i1> %1693 to i8
+  %1695 = icmp eq i8 %1694, 0
+  br i1 %1695, label %1704, label %1696
+1696:
+  %1697 = load i64, ptr %1748, align 8
+  %1698 = tail call i64 @llvm.smax.i64(i64 %1493, i64 %1697)
+  store i64 %1698, ptr %1748, align 8
+  %1699 = tail call i8 @llvm.cttz.i8(i8 %1694, i1 true)
+  %1700 = shl nuw nsw i8 %1699, 3
+  %1701 = zext nneg i8 %1700 to i64
+  %1702 = add nsw i64 %1495, %1701
+  %1703 = inttoptr i64 %1702 to ptr
+  br label %1785
+1704:
+  %1705 = add nsw i64 %1494, 64
+  %1706 = and i64 %1705, %1483
+  %1707 = add nuw nsw i64 %1493, 1
+  br label %1492
+1708:
+  %1709 = phi i64 [ %1787, %1785 ], [ %1475, %1460 ]
+  %1710 = icmp eq i64 %1462, %781
+  br i1 %1710, label %1711, label %1712
+1711:
+  store i64 1, ptr %1749, align 8
+  br label %1734
+1712:
+  %1713 = mul nsw i64 %1462, 24
+  %1714 = add nsw i64 %1713, %778
+  %1715 = inttoptr i64 %1472 to ptr
+  %1716 = load <2 x i64>, ptr %1715, align 8
+  %1717 = inttoptr i64 %1714 to ptr
+  store <2 x i64> %1716, ptr %1717, align 8
+  %1718 = add i64 %1472, 16
+  %1719 = inttoptr i64 %1718 to ptr
+  %1720 = load i64, ptr %1719, align 8
+  %1721 = add i64 %1714, 16
+  %1722 = inttoptr i64 %1721 to ptr
+  store i64 %1720, ptr %1722, align 8
+  %1723 = shl i64 %1464, 2
+  %1724 = add i64 %1723, %3
+  %1725 = inttoptr i64 %1724 to ptr
+  %1726 = load i32, ptr %1725, align 4
+  %1727 = shl i64 %1462, 2
+  %1728 = add i64 %1727, %786
+  %1729 = inttoptr i64 %1728 to ptr
+  store i32 %1726, ptr %1729, align 4
+  %1730 = add nsw i64 %1462, 1
+  %1731 = and i64 %1470, -4294967296
+  %1732 = or i64 %1731, %1730
+  %1733 = inttoptr i64 %1709 to ptr
+  store i64 %1732, ptr %1733, align 8
+  br label %1734
+1734:
+  %1735 = phi i64 [ %1730, %1712 ], [ %781, %1711 ], [ %1462, %1785 ]
+  %1736 = icmp eq i64 %1466, 0
+  br i1 %1736, label %1446, label %1460
+1737:
+  %1738 = urem i64 %4, 60
+  %1739 = icmp ne i64 %1738, 0
+  %1740 = udiv i64 %4, 60
+  %1741 = zext i1 %1739 to i64
+  %1742 = add nuw nsw i64 %1740, %1741
+  %1743 = icmp eq i64 %1742, 0
+  br i1 %1743, label %1790, label %1744
+1744:
+  %1745 = getelementptr i8, ptr %1, i64 104
+  %1746 = getelementptr i8, ptr %1, i64 160
+  %1747 = getelementptr i8, ptr %1, i64 80
+  %1748 = getelementptr i8, ptr %1, i64 152
+  %1749 = getelementptr i8, ptr %1, i64 144
+  br label %1449
+1750:
+  %1751 = phi i64 [ %1783, %1750 ], [ 0, %1449 ]
+  %1752 = phi i64 [ %1754, %1750 ], [ %1456, %1449 ]
+  %1753 = phi i64 [ %1755, %1750 ], [ %1452, %1449 ]
+  %1754 = add nsw i64 %1752, -1
+  %1755 = add i64 %1753, 1
+  %1756 = shl i64 %1753, 3
+  %1757 = add i64 %1756, %783
+  %1758 = inttoptr i64 %1757 to ptr
+  %1759 = load i64, ptr %1758, align 8
+  %1760 = icmp eq i64 %1759, %778
+  %1761 = mul nsw i64 %1753, 24
+  %1762 = add nsw i64 %1761, %2
+  %1763 = inttoptr i64 %1759 to ptr
+  %1764 = load <2 x i64>, ptr %1763, align 8
+  %1765 = inttoptr i64 %1762 to ptr
+  %1766 = load <2 x i64>, ptr %1765, align 8
+  %1767 = icmp ne <2 x i64> %1764, %1766
+  %1768 = bitcast <2 x i1> %1767 to i2
+  %1769 = add i64 %1759, 16
+  %1770 = inttoptr i64 %1769 to ptr
+  %1771 = load i64, ptr %1770, align 8
+  %1772 = add i64 %1762, 16
+  %1773 = inttoptr i64 %1772 to ptr
+  %1774 = load i64, ptr %1773, align 8
+  %1775 = icmp ne i64 %1771, %1774
+  %1776 = zext i1 %1775 to i2
+  %1777 = or i2 %1776, %1768
+  %1778 = icmp ne i2 %1777, 0
+  %1779 = or i1 %1760, %1778
+  %1780 = zext i1 %1779 to i64
+  %1781 = sub nsw i64 %1753, %1452
+  %1782 = shl nuw i64 %1780, %1781
+  %1783 = or i64 %1782, %1751
+  %1784 = icmp samesign ugt i64 %1752, 1
+  br i1 %1784, label %1750, label %1458
 1785:
-  %1786 = phi i64 [ %787, %786 ], [ %1443, %1442 ], [ %266, %265 ], [ %256, %679 ], [ %256, %253 ], [ %777, %1070 ], [ %777, %785 ], [ %777, %1397 ], [ %777, %1111 ], [ %777, %1732 ], [ %777, %1441 ], [ %1113, %1112 ]
-  store i64 %1786, ptr %6, align 8
-  %1787 = getelementptr i8, ptr %1, i64 56
-  %1788 = load i64, ptr %1787, align 8
+  %1786 = phi ptr [ %1703, %1696 ], [ %1510, %1682 ], [ %1510, %1619 ], [ %1510, %1622 ]
+  %1787 = phi i64 [ %1702, %1696 ], [ %1509, %1682 ], [ %1509, %1619 ], [ %1509, %1622 ]
+  %1788 = load i64, ptr %1786, align 8
   %1789 = icmp eq i64 %1788, 0
-  br i1 %1789, label %1930, label %1790
+  br i1 %1789, label %1708, label %1734
 1790:
-  %1791 = load i64, ptr %1, align 8
-  %1792 = shl nsw i64 %1791, 3
-  %1793 = sub i64 %1786, %7
-  %1794 = icmp slt i64 %1793, 1
-  br i1 %1794, label %1930, label %1904
+  %1791 = phi i64 [ %789, %788 ], [ %1447, %1446 ], [ %267, %266 ], [ %257, %681 ], [ %257, %254 ], [ %779, %1073 ], [ %779, %787 ], [ %779, %1401 ], [ %779, %1114 ], [ %779, %1737 ], [ %779, %1445 ], [ %1116, %1115 ]
+  store i64 %1791, ptr %6, align 8
+  %1792 = getelementptr i8, ptr %1, i64 56
+  %1793 = load i64, ptr %1792, align 8
+  %1794 = icmp eq i64 %1793, 0
+  br i1 %1794, label %1935, label %1795
 1795:
-  %1796 = icmp sgt i64 %1921, 1
-  br i1 %1796, label %1920, label %1930
-1797:
-  %1798 = load i64, ptr %8, align 8
-  %1799 = mul nsw i64 %1922, %1792
-  %1800 = add nsw i64 %1798, %1799
-  %1801 = load i64, ptr %1787, align 8
-  %1802 = load i64, ptr %1913, align 8
-  %1803 = inttoptr i64 %1928 to ptr
-  %1804 = tail call i64 %1803(i64 %1800, i64 %1927, i64 %1801, i64 %1802)
-  br label %1808
-1805:
-  %1806 = shl nsw i64 -1, %1927
-  %1807 = xor i64 %1806, -1
-  br label %1808
-1808:
-  %1809 = phi i64 [ %1807, %1805 ], [ %1804, %1797 ]
-  %1810 = icmp eq i64 %1809, 0
-  br i1 %1810, label %1795, label %1811
-1811:
-  %1812 = phi i64 [ %1816, %1902 ], [ %1809, %1808 ]
-  %1813 = tail call i64 @llvm.cttz.i64(i64 %1812, i1 true)
-  %1814 = add nsw i64 %1813, %1922
-  %1815 = add nsw i64 %1812, -1
-  %1816 = and i64 %1815, %1812
-  %1817 = load i64, ptr %8, align 8
-  %1818 = mul nsw i64 %1814, %1792
-  %1819 = add nsw i64 %1817, %1818
-  %1820 = load i64, ptr %1914, align 8
-  %1821 = shl i64 %1814, 2
-  %1822 = add i64 %1820, %1821
-  %1823 = inttoptr i64 %1822 to ptr
-  %1824 = load i32, ptr %1823, align 4
-  %1825 = load i64, ptr %1915, align 8
-  %1826 = icmp eq i64 %1825, 0
-  %1827 = icmp eq i32 %1824, -1
-  %1828 = select i1 %1826, i1 true, i1 %1827
-  br i1 %1828, label %1829, label %1831
-1829:
-  %1830 = load i64, ptr %1787, align 8
-  br label %1847
-1831:
-  %1832 = zext i32 %1824 to i64
-  %1833 = shl nuw nsw i64 %1832, 3
-  %1834 = load i64, ptr %1, align 8
-  %1835 = mul nsw i64 %1833, %1834
-  %1836 = add nsw i64 %1835, %1817
-  %1837 = load i64, ptr %1787, align 8
-  %1838 = icmp eq i64 %1836, 0
-  br i1 %1838, label %1847, label %1839
-1839:
-  %1840 = load i64, ptr %1916, align 8
-  %1841 = load i64, ptr %1917, align 8
-  %1842 = icmp eq i64 %1840, %1841
-  br i1 %1842, label %1843, label %1847
-1843:
-  %1844 = inttoptr i64 %1825 to ptr
-  %1845 = tail call i64 %1844(i64 %1819, i64 %1836)
-  %1846 = and i64 %1845, %1837
-  br label %1847
-1847:
-  %1848 = phi i64 [ %1836, %1843 ], [ %1836, %1839 ], [ 0, %1831 ], [ 0, %1829 ]
-  %1849 = phi i64 [ %1846, %1843 ], [ %1837, %1839 ], [ %1837, %1831 ], [ %1830, %1829 ]
-  %1850 = icmp eq i64 %1849, 0
-  br i1 %1850, label %1902, label %1851
-1851:
-  %1852 = load i64, ptr %1916, align 8
-  %1853 = load i64, ptr %1913, align 8
-  %1854 = inttoptr i64 %1852 to ptr
-  %1855 = tail call i64 %1854(i64 %1819, i64 %1848, i64 %1849, i64 %1853)
-  %1856 = icmp eq i64 %1855, 0
-  br i1 %1856, label %1902, label %1857
-1857:
-  %1858 = add nsw i64 %1814, 1
-  br label %1859
-1859:
-  %1860 = phi i64 [ 0, %1857 ], [ %1900, %1898 ]
-  %1861 = phi i64 [ %1855, %1857 ], [ %1899, %1898 ]
-  %1862 = and i64 %1861, 1
-  %1863 = icmp eq i64 %1862, 0
-  br i1 %1863, label %1898, label %1864
+  %1796 = load i64, ptr %1, align 8
+  %1797 = shl nsw i64 %1796, 3
+  %1798 = sub i64 %1791, %7
+  %1799 = icmp slt i64 %1798, 1
+  br i1 %1799, label %1935, label %1909
+1800:
+  %1801 = icmp sgt i64 %1926, 1
+  br i1 %1801, label %1925, label %1935
+1802:
+  %1803 = load i64, ptr %8, align 8
+  %1804 = mul nsw i64 %1927, %1797
+  %1805 = add nsw i64 %1803, %1804
+  %1806 = load i64, ptr %1792, align 8
+  %1807 = load i64, ptr %1918, align 8
+  %1808 = inttoptr i64 %1933 to ptr
+  %1809 = tail call i64 %1808(i64 %1805, i64 %1932, i64 %1806, i64 %1807)
+  br label %1813
+1810:
+  %1811 = shl nsw i64 -1, %1932
+  %1812 = xor i64 %1811, -1
+  br label %1813
+1813:
+  %1814 = phi i64 [ %1812, %1810 ], [ %1809, %1802 ]
+  %1815 = icmp eq i64 %1814, 0
+  br i1 %1815, label %1800, label %1816
+1816:
+  %1817 = phi i64 [ %1821, %1907 ], [ %1814, %1813 ]
+  %1818 = tail call i64 @llvm.cttz.i64(i64 %1817, i1 true)
+  %1819 = add nsw i64 %1818, %1927
+  %1820 = add nsw i64 %1817, -1
+  %1821 = and i64 %1820, %1817
+  %1822 = load i64, ptr %8, align 8
+  %1823 = mul nsw i64 %1819, %1797
+  %1824 = add nsw i64 %1822, %1823
+  %1825 = load i64, ptr %1919, align 8
+  %1826 = shl i64 %1819, 2
+  %1827 = add i64 %1825, %1826
+  %1828 = inttoptr i64 %1827 to ptr
+  %1829 = load i32, ptr %1828, align 4
+  %1830 = load i64, ptr %1920, align 8
+  %1831 = icmp eq i64 %1830, 0
+  %1832 = icmp eq i32 %1829, -1
+  %1833 = select i1 %1831, i1 true, i1 %1832
+  br i1 %1833, label %1834, label %1836
+1834:
+  %1835 = load i64, ptr %1792, align 8
+  br label %1852
+1836:
+  %1837 = zext i32 %1829 to i64
+  %1838 = shl nuw nsw i64 %1837, 3
+  %1839 = load i64, ptr %1, align 8
+  %1840 = mul nsw i64 %1838, %1839
+  %1841 = add nsw i64 %1840, %1822
+  %1842 = load i64, ptr %1792, align 8
+  %1843 = icmp eq i64 %1841, 0
+  br i1 %1843, label %1852, label %1844
+1844:
+  %1845 = load i64, ptr %1921, align 8
+  %1846 = load i64, ptr %1922, align 8
+  %1847 = icmp eq i64 %1845, %1846
+  br i1 %1847, label %1848, label %1852
+1848:
+  %1849 = inttoptr i64 %1830 to ptr
+  %1850 = tail call i64 %1849(i64 %1824, i64 %1841)
+  %1851 = and i64 %1850, %1842
+  br label %1852
+1852:
+  %1853 = phi i64 [ %1841, %1848 ], [ %1841, %1844 ], [ 0, %1836 ], [ 0, %1834 ]
+  %1854 = phi i64 [ %1851, %1848 ], [ %1842, %1844 ], [ %1842, %1836 ], [ %1835, %1834 ]
+  %1855 = icmp eq i64 %1854, 0
+  br i1 %1855, label %1907, label %1856
+1856:
+  %1857 = load i64, ptr %1921, align 8
+  %1858 = load i64, ptr %1918, align 8
+  %1859 = inttoptr i64 %1857 to ptr
+  %1860 = tail call i64 %1859(i64 %1824, i64 %1853, i64 %1854, i64 %1858)
+  %1861 = icmp eq i64 %1860, 0
+  br i1 %1861, label %1907, label %1862
+1862:
+  %1863 = add nsw i64 %1819, 1
+  br label %1864
 1864:
-  %1865 = load i64, ptr %1918, align 8
-  %1866 = shl i64 %1860, 3
-  %1867 = add i64 %1865, %1866
-  %1868 = inttoptr i64 %1867 to ptr
-  %1869 = load i64, ptr %1868, align 8
-  %1870 = icmp slt i64 %1869, 1
-  br i1 %1870, label %1896, label %1871
-1871:
-  %1872 = add nsw i64 %1869, -1
-  %1873 = load i64, ptr %8, align 8
-  %1874 = load i64, ptr %1, align 8
-  %1875 = shl nsw i64 %1874, 3
-  %1876 = mul nsw i64 %1875, %1814
-  %1877 = add nsw i64 %1876, %1873
-  %1878 = mul nsw i64 %1875, %1872
-  %1879 = add nsw i64 %1878, %1873
-  %1880 = tail call i64 @llvm.smax.i64(i64 %1874, i64 0)
-  br label %1881
-1881:
-  %1882 = phi i64 [ 0, %1871 ], [ %1887, %1886 ]
-  %1883 = icmp eq i64 %1882, %1880
-  br i1 %1883, label %1897, label %1886
-1884:
-  %1885 = icmp ult i64 %1891, %1894
-  br i1 %1885, label %1896, label %1897
+  %1865 = phi i64 [ 0, %1862 ], [ %1905, %1903 ]
+  %1866 = phi i64 [ %1860, %1862 ], [ %1904, %1903 ]
+  %1867 = and i64 %1866, 1
+  %1868 = icmp eq i64 %1867, 0
+  br i1 %1868, label %1903, label %1869
+1869:
+  %1870 = load i64, ptr %1923, align 8
+  %1871 = shl i64 %1865, 3
+  %1872 = add i64 %1870, %1871
+  %1873 = inttoptr i64 %1872 to ptr
+  %1874 = load i64, ptr %1873, align 8
+  %1875 = icmp slt i64 %1874, 1
+  br i1 %1875, label %1901, label %1876
+1876:
+  %1877 = add nsw i64 %1874, -1
+  %1878 = load i64, ptr %8, align 8
+  %1879 = load i64, ptr %1, align 8
+  %1880 = shl nsw i64 %1879, 3
+  %1881 = mul nsw i64 %1880, %1819
+  %1882 = add nsw i64 %1881, %1878
+  %1883 = mul nsw i64 %1880, %1877
+  %1884 = add nsw i64 %1883, %1878
+  %1885 = tail call i64 @llvm.smax.i64(i64 %1879, i64 0)
+  br label %1886
 1886:
-  %1887 = add nuw i64 %1882, 1
-  %1888 = shl i64 %1882, 3
-  %1889 = add i64 %1877, %1888
-  %1890 = inttoptr i64 %1889 to ptr
-  %1891 = load i64, ptr %1890, align 8
-  %1892 = add i64 %1879, %1888
-  %1893 = inttoptr i64 %1892 to ptr
-  %1894 = load i64, ptr %1893, align 8
-  %1895 = icmp eq i64 %1891, %1894
-  br i1 %1895, label %1881, label %1884
-1896:
-  store i64 %1858, ptr %1868, align 8
-  br label %1897
-1897:
-  store i64 1, ptr %1919, align 8
-  br label %1898
-1898:
-  %1899 = ashr i64 %1861, 1
-  %1900 = add nuw nsw i64 %1860, 1
-  %1901 = icmp eq i64 %1899, 0
-  br i1 %1901, label %1902, label %1859
+  %1887 = phi i64 [ 0, %1876 ], [ %1892, %1891 ]
+  %1888 = icmp eq i64 %1887, %1885
+  br i1 %1888, label %1902, label %1891
+1889:
+  %1890 = icmp ult i64 %1896, %1899
+  br i1 %1890, label %1901, label %1902
+1891:
+  %1892 = add nuw i64 %1887, 1
+  %1893 = shl i64 %1887, 3
+  %1894 = add i64 %1882, %1893
+  %1895 = inttoptr i64 %1894 to ptr
+  %1896 = load i64, ptr %1895, align 8
+  %1897 = add i64 %1884, %1893
+  %1898 = inttoptr i64 %1897 to ptr
+  %1899 = load i64, ptr %1898, align 8
+  %1900 = icmp eq i64 %1896, %1899
+  br i1 %1900, label %1886, label %1889
+1901:
+  store i64 %1863, ptr %1873, align 8
+  br label %1902
 1902:
-  %1903 = icmp eq i64 %1816, 0
-  br i1 %1903, label %1795, label %1811
-1904:
-  %1905 = urem i64 %1793, 60
-  %1906 = icmp ne i64 %1905, 0
-  %1907 = udiv i64 %1793, 60
-  %1908 = zext i1 %1906 to i64
-  %1909 = add nuw nsw i64 %1907, %1908
-  %1910 = icmp eq i64 %1909, 0
-  br i1 %1910, label %1930, label %1911
-1911:
-  %1912 = getelementptr i8, ptr %1, i64 416
-  %1913 = getelementptr i8, ptr %1, i64 424
-  %1914 = getelementptr i8, ptr %1, i64 88
-  %1915 = getelementptr i8, ptr %1, i64 24
-  %1916 = getelementptr i8, ptr %1, i64 408
-  %1917 = getelementptr i8, ptr %1, i64 16
-  %1918 = getelementptr i8, ptr %1, i64 344
-  %1919 = getelementptr i8, ptr %1, i64 352
-  br label %1920
-1920:
-  %1921 = phi i64 [ %1909, %1911 ], [ %1923, %1795 ]
-  %1922 = phi i64 [ %7, %1911 ], [ %1924, %1795 ]
-  %1923 = add nsw i64 %1921, -1
-  %1924 = add i64 %1922, 60
-  %1925 = icmp slt i64 %1924, %1786
-  %1926 = sub nsw i64 %1786, %1922
-  %1927 = select i1 %1925, i64 60, i64 %1926
-  %1928 = load i64, ptr %1912, align 8
-  %1929 = icmp eq i64 %1928, 0
-  br i1 %1929, label %1805, label %1797
-1930:
+  store i64 1, ptr %1924, align 8
+  br label %1903
+1903:
+  %1904 = ashr i64 %1866, 1
+  %1905 = add nuw nsw i64 %1865, 1
+  %1906 = icmp eq i64 %1904, 0
+  br i1 %1906, label %1907, label %1864
+1907:
+  %1908 = icmp eq i64 %1821, 0
+  br i1 %1908, label %1800, label %1816
+1909:
+  %1910 = urem i64 %1798, 60
+  %1911 = icmp ne i64 %1910, 0
+  %1912 = udiv i64 %1798, 60
+  %1913 = zext i1 %1911 to i64
+  %1914 = add nuw nsw i64 %1912, %1913
+  %1915 = icmp eq i64 %1914, 0
+  br i1 %1915, label %1935, label %1916
+1916:
+  %1917 = getelementptr i8, ptr %1, i64 416
+  %1918 = getelementptr i8, ptr %1, i64 424
+  %1919 = getelementptr i8, ptr %1, i64 88
+  %1920 = getelementptr i8, ptr %1, i64 24
+  %1921 = getelementptr i8, ptr %1, i64 408
+  %1922 = getelementptr i8, ptr %1, i64 16
+  %1923 = getelementptr i8, ptr %1, i64 344
+  %1924 = getelementptr i8, ptr %1, i64 352
+  br label %1925
+1925:
+  %1926 = phi i64 [ %1914, %1916 ], [ %1928, %1800 ]
+  %1927 = phi i64 [ %7, %1916 ], [ %1929, %1800 ]
+  %1928 = add nsw i64 %1926, -1
+  %1929 = add i64 %1927, 60
+  %1930 = icmp slt i64 %1929, %1791
+  %1931 = sub nsw i64 %1791, %1927
+  %1932 = select i1 %1930, i64 60, i64 %1931
+  %1933 = load i64, ptr %1917, align 8
+  %1934 = icmp eq i64 %1933, 0
+  br i1 %1934, label %1810, label %1802
+1935:
   store ptr null, ptr %0, align 8
   ret void
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 declare i64 @llvm.ctpop.i64(i64)
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
-define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @canonise_1(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3) nounwind {
   %5 = load i64, ptr %1, align 8
   %6 = getelementptr i8, ptr %1, i64 280
   %7 = load i64, ptr %6, align 8
@@ -2503,2260 +2508,2471 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %36 = getelementptr i8, ptr %0, i64 104
   %37 = getelementptr i8, ptr %0, i64 360
   %38 = getelementptr i8, ptr %0, i64 448
-  %39 = getelementptr i8, ptr %0, i64 144
-  %40 = getelementptr i8, ptr %0, i64 200
-  %41 = getelementptr i8, ptr %0, i64 184
-  %42 = getelementptr i8, ptr %0, i64 192
-  %43 = getelementptr i8, ptr %0, i64 216
-  %44 = getelementptr i8, ptr %0, i64 376
-  %45 = getelementptr i8, ptr %0, i64 208
-  br label %46
-46:
-  %47 = load i64, ptr %5, align 8
-  %48 = load i64, ptr %6, align 8
-  %49 = icmp eq i64 %47, %48
-  br i1 %49, label %50, label %107
-50:
-  %51 = load i64, ptr %9, align 8
-  %52 = sub nsw i64 %51, %47
-  %53 = load i64, ptr %40, align 8
-  %54 = icmp slt i64 %52, %53
-  br i1 %54, label %55, label %1987
-55:
-  %56 = load i64, ptr %21, align 8
-  %57 = icmp ne i64 %56, 0
-  %58 = icmp eq i64 %51, %47
-  %59 = or i1 %58, %57
-  br i1 %59, label %1987, label %60
-60:
-  %61 = load i64, ptr %41, align 8
-  %62 = load i64, ptr %42, align 8
-  %63 = icmp eq i64 %61, %62
-  br i1 %63, label %1987, label %64
-64:
-  %65 = load i64, ptr %43, align 8
-  %66 = icmp eq i64 %65, 16384
-  br i1 %66, label %1987, label %67
-67:
-  %68 = load i64, ptr %8, align 8
-  %69 = inttoptr i64 %68 to ptr
-  %70 = load i64, ptr %69, align 8
-  %71 = icmp eq i64 %70, 0
-  br i1 %71, label %72, label %1987
-72:
-  %73 = load i64, ptr %44, align 8
-  %74 = load i64, ptr %37, align 8
-  %75 = inttoptr i64 %73 to ptr
-  store i64 %74, ptr %75, align 8
-  %76 = load i64, ptr %13, align 8
-  %77 = inttoptr i64 %76 to ptr
-  %78 = load i64, ptr %77, align 8
-  %79 = add i64 %73, 8
-  %80 = inttoptr i64 %79 to ptr
-  store i64 %78, ptr %80, align 8
-  %81 = load i64, ptr %23, align 8
-  %82 = icmp slt i64 %81, 1
-  br i1 %82, label %96, label %83
-83:
-  %84 = add i64 %73, 16
-  br label %85
+  %39 = getelementptr i8, ptr %0, i64 72
+  %40 = getelementptr i8, ptr %0, i64 80
+  %41 = getelementptr i8, ptr %0, i64 144
+  %42 = getelementptr i8, ptr %0, i64 200
+  %43 = getelementptr i8, ptr %0, i64 184
+  %44 = getelementptr i8, ptr %0, i64 192
+  %45 = getelementptr i8, ptr %0, i64 216
+  %46 = getelementptr i8, ptr %0, i64 376
+  %47 = getelementptr i8, ptr %0, i64 208
+  br label %48
+48:
+  %49 = load i64, ptr %5, align 8
+  %50 = load i64, ptr %6, align 8
+  %51 = icmp eq i64 %49, %50
+  br i1 %51, label %52, label %109
+52:
+  %53 = load i64, ptr %9, align 8
+  %54 = sub nsw i64 %53, %49
+  %55 = load i64, ptr %42, align 8
+  %56 = icmp slt i64 %54, %55
+  br i1 %56, label %57, label %2181
+57:
+  %58 = load i64, ptr %21, align 8
+  %59 = icmp ne i64 %58, 0
+  %60 = icmp eq i64 %53, %49
+  %61 = or i1 %60, %59
+  br i1 %61, label %2181, label %62
+62:
+  %63 = load i64, ptr %43, align 8
+  %64 = load i64, ptr %44, align 8
+  %65 = icmp eq i64 %63, %64
+  br i1 %65, label %2181, label %66
+66:
+  %67 = load i64, ptr %45, align 8
+  %68 = icmp eq i64 %67, 16384
+  br i1 %68, label %2181, label %69
+69:
+  %70 = load i64, ptr %8, align 8
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i64, ptr %71, align 8
+  %73 = icmp eq i64 %72, 0
+  br i1 %73, label %74, label %2181
+74:
+  %75 = load i64, ptr %46, align 8
+  %76 = load i64, ptr %37, align 8
+  %77 = inttoptr i64 %75 to ptr
+  store i64 %76, ptr %77, align 8
+  %78 = load i64, ptr %13, align 8
+  %79 = inttoptr i64 %78 to ptr
+  %80 = load i64, ptr %79, align 8
+  %81 = add i64 %75, 8
+  %82 = inttoptr i64 %81 to ptr
+  store i64 %80, ptr %82, align 8
+  %83 = load i64, ptr %23, align 8
+  %84 = icmp slt i64 %83, 1
+  br i1 %84, label %98, label %85
 85:
-  %86 = phi i64 [ 0, %83 ], [ %87, %85 ]
-  %87 = add nuw nsw i64 %86, 1
-  %88 = shl i64 %86, 3
-  %89 = load i64, ptr %16, align 8
-  %90 = add i64 %89, %88
-  %91 = inttoptr i64 %90 to ptr
-  %92 = load i64, ptr %91, align 8
-  %93 = add i64 %84, %88
-  %94 = inttoptr i64 %93 to ptr
-  store i64 %92, ptr %94, align 8
-  %95 = icmp eq i64 %87, %81
-  br i1 %95, label %96, label %85
-96:
-  %97 = load i64, ptr %45, align 8
-  %98 = load i64, ptr %43, align 8
-  %99 = load i64, ptr %9, align 8
-  %100 = shl i64 %98, 3
-  %101 = add i64 %100, %97
-  %102 = inttoptr i64 %101 to ptr
-  store i64 %99, ptr %102, align 8
-  %103 = load i64, ptr %43, align 8
-  %104 = add nsw i64 %103, 1
-  store i64 %104, ptr %43, align 8
-  %105 = load i64, ptr %41, align 8
+  %86 = add i64 %75, 16
+  br label %87
+87:
+  %88 = phi i64 [ 0, %85 ], [ %89, %87 ]
+  %89 = add nuw nsw i64 %88, 1
+  %90 = shl i64 %88, 3
+  %91 = load i64, ptr %16, align 8
+  %92 = add i64 %91, %90
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i64, ptr %93, align 8
+  %95 = add i64 %86, %90
+  %96 = inttoptr i64 %95 to ptr
+  store i64 %94, ptr %96, align 8
+  %97 = icmp eq i64 %89, %83
+  br i1 %97, label %98, label %87
+98:
+  %99 = load i64, ptr %47, align 8
+  %100 = load i64, ptr %45, align 8
+  %101 = load i64, ptr %9, align 8
+  %102 = shl i64 %100, 3
+  %103 = add i64 %102, %99
+  %104 = inttoptr i64 %103 to ptr
+  store i64 %101, ptr %104, align 8
+  %105 = load i64, ptr %45, align 8
   %106 = add nsw i64 %105, 1
-  store i64 %106, ptr %41, align 8
-  store i64 %99, ptr %6, align 8
-  br label %1984
-107:
-  %108 = load i64, ptr %7, align 8
-  %109 = icmp slt i64 %108, 1
-  br i1 %109, label %1987, label %110
-110:
-  %111 = load i64, ptr %8, align 8
-  %112 = inttoptr i64 %111 to ptr
-  %113 = load i64, ptr %112, align 8
-  %114 = icmp eq i64 %113, 0
-  br i1 %114, label %115, label %1987
-115:
-  %116 = load i64, ptr %9, align 8
-  %117 = load i64, ptr %10, align 8
-  %118 = add nsw i64 %117, %116
-  %119 = load i64, ptr %11, align 8
-  %120 = add nsw i64 %118, %119
-  %121 = load i64, ptr %12, align 8
-  %122 = icmp sgt i64 %120, %121
-  br i1 %122, label %1987, label %123
-123:
+  store i64 %106, ptr %45, align 8
+  %107 = load i64, ptr %43, align 8
+  %108 = add nsw i64 %107, 1
+  store i64 %108, ptr %43, align 8
+  store i64 %101, ptr %6, align 8
+  br label %2178
+109:
+  %110 = load i64, ptr %7, align 8
+  %111 = icmp slt i64 %110, 1
+  br i1 %111, label %2181, label %112
+112:
+  %113 = load i64, ptr %8, align 8
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i64, ptr %114, align 8
+  %116 = icmp eq i64 %115, 0
+  br i1 %116, label %117, label %2181
+117:
+  %118 = load i64, ptr %9, align 8
+  %119 = load i64, ptr %10, align 8
+  %120 = add nsw i64 %119, %118
+  %121 = load i64, ptr %11, align 8
+  %122 = add nsw i64 %120, %121
+  %123 = load i64, ptr %12, align 8
+  %124 = icmp sgt i64 %122, %123
+  br i1 %124, label %2181, label %125
+125:
   store i64 0, ptr %3, align 8
-  %124 = load i64, ptr %0, align 8
-  %125 = shl nsw i64 %124, 3
-  %126 = load i64, ptr %13, align 8
-  %127 = load i64, ptr %14, align 8
-  %128 = load i64, ptr %15, align 8
-  %129 = load i64, ptr %16, align 8
-  %130 = load i64, ptr %17, align 8
-  %131 = load i64, ptr %18, align 8
-  %132 = inttoptr i64 %126 to ptr
-  %133 = add i64 %126, 8
-  %134 = inttoptr i64 %133 to ptr
-  %135 = add i64 %126, 16
+  %126 = load i64, ptr %0, align 8
+  %127 = shl nsw i64 %126, 3
+  %128 = load i64, ptr %13, align 8
+  %129 = load i64, ptr %14, align 8
+  %130 = load i64, ptr %15, align 8
+  %131 = load i64, ptr %16, align 8
+  %132 = load i64, ptr %17, align 8
+  %133 = load i64, ptr %18, align 8
+  %134 = inttoptr i64 %128 to ptr
+  %135 = add i64 %128, 8
   %136 = inttoptr i64 %135 to ptr
-  %137 = add i64 %126, 24
+  %137 = add i64 %128, 16
   %138 = inttoptr i64 %137 to ptr
-  %139 = inttoptr i64 %127 to ptr
-  %140 = inttoptr i64 %128 to ptr
-  %141 = icmp slt i64 %47, %48
-  %142 = icmp sgt i64 %117, 0
-  %143 = and i1 %141, %142
-  br i1 %143, label %152, label %427
-144:
-  %145 = add nsw i64 %156, 1
-  %146 = add nsw i64 %395, %155
-  %147 = icmp slt i64 %145, %48
-  %148 = icmp slt i64 %146, %117
-  %149 = select i1 %147, i1 %148, i1 false
-  %150 = icmp slt i64 %173, 4096
+  %139 = add i64 %128, 24
+  %140 = inttoptr i64 %139 to ptr
+  %141 = inttoptr i64 %129 to ptr
+  %142 = inttoptr i64 %130 to ptr
+  %143 = icmp slt i64 %49, %50
+  %144 = icmp sgt i64 %119, 0
+  %145 = and i1 %143, %144
+  br i1 %145, label %154, label %429
+146:
+  %147 = add nsw i64 %158, 1
+  %148 = add nsw i64 %397, %157
+  %149 = icmp slt i64 %147, %50
+  %150 = icmp slt i64 %148, %119
   %151 = select i1 %149, i1 %150, i1 false
-  br i1 %151, label %152, label %427
-152:
-  %153 = phi i64 [ %173, %144 ], [ 0, %123 ]
-  %154 = phi i64 [ %171, %144 ], [ 0, %123 ]
-  %155 = phi i64 [ %146, %144 ], [ 0, %123 ]
-  %156 = phi i64 [ %145, %144 ], [ %47, %123 ]
-  %157 = load i64, ptr %19, align 8
-  %158 = mul nsw i64 %156, %125
-  %159 = add nsw i64 %157, %158
-  %160 = mul nsw i64 %155, %125
-  %161 = add nsw i64 %160, %130
-  %162 = load i64, ptr %132, align 8
-  store i64 0, ptr %134, align 8
+  %152 = icmp slt i64 %175, 4096
+  %153 = select i1 %151, i1 %152, i1 false
+  br i1 %153, label %154, label %429
+154:
+  %155 = phi i64 [ %175, %146 ], [ 0, %125 ]
+  %156 = phi i64 [ %173, %146 ], [ 0, %125 ]
+  %157 = phi i64 [ %148, %146 ], [ 0, %125 ]
+  %158 = phi i64 [ %147, %146 ], [ %49, %125 ]
+  %159 = load i64, ptr %19, align 8
+  %160 = mul nsw i64 %158, %127
+  %161 = add nsw i64 %159, %160
+  %162 = mul nsw i64 %157, %127
+  %163 = add nsw i64 %162, %132
+  %164 = load i64, ptr %134, align 8
   store i64 0, ptr %136, align 8
   store i64 0, ptr %138, align 8
-  %163 = tail call i64 %139(i64 %159, i64 %161, i64 %119, i64 %129, i64 %126, i64 %128)
-  %164 = icmp sgt i64 %163, %119
-  br i1 %164, label %421, label %165
-165:
-  %166 = load i64, ptr %132, align 8
-  %167 = sub nsw i64 %166, %162
-  %168 = load i64, ptr %140, align 8
-  %169 = add nsw i64 %168, %163
-  %170 = add nsw i64 %169, %167
-  %171 = add nsw i64 %170, %154
-  %172 = add nsw i64 %153, 1
-  %173 = add i64 %172, %169
-  %174 = icmp eq i64 %169, 0
-  br i1 %174, label %183, label %175
-175:
-  %176 = load i64, ptr %134, align 8
-  %177 = load i64, ptr %136, align 8
-  %178 = or i64 %177, %176
-  %179 = icmp eq i64 %178, 0
-  br i1 %179, label %180, label %183
-180:
-  %181 = load i64, ptr %138, align 8
-  %182 = icmp sgt i64 %181, 1
-  br i1 %182, label %183, label %333
-183:
-  %184 = load i64, ptr %13, align 8
-  %185 = add i64 %184, 8
-  %186 = inttoptr i64 %185 to ptr
-  %187 = load i64, ptr %186, align 8
-  %188 = add i64 %184, 24
-  %189 = inttoptr i64 %188 to ptr
-  %190 = load i64, ptr %189, align 8
-  %191 = add i64 %184, 16
-  %192 = inttoptr i64 %191 to ptr
-  %193 = load i64, ptr %192, align 8
-  %194 = icmp eq i64 %193, 0
-  br i1 %194, label %331, label %195
-195:
-  %196 = add nsw i64 %156, 1
-  br label %197
+  store i64 0, ptr %140, align 8
+  %165 = tail call i64 %141(i64 %161, i64 %163, i64 %121, i64 %131, i64 %128, i64 %130)
+  %166 = icmp sgt i64 %165, %121
+  br i1 %166, label %423, label %167
+167:
+  %168 = load i64, ptr %134, align 8
+  %169 = sub nsw i64 %168, %164
+  %170 = load i64, ptr %142, align 8
+  %171 = add nsw i64 %170, %165
+  %172 = add nsw i64 %171, %169
+  %173 = add nsw i64 %172, %156
+  %174 = add nsw i64 %155, 1
+  %175 = add i64 %174, %171
+  %176 = icmp eq i64 %171, 0
+  br i1 %176, label %185, label %177
+177:
+  %178 = load i64, ptr %136, align 8
+  %179 = load i64, ptr %138, align 8
+  %180 = or i64 %179, %178
+  %181 = icmp eq i64 %180, 0
+  br i1 %181, label %182, label %185
+182:
+  %183 = load i64, ptr %140, align 8
+  %184 = icmp sgt i64 %183, 1
+  br i1 %184, label %185, label %335
+185:
+  %186 = load i64, ptr %13, align 8
+  %187 = add i64 %186, 8
+  %188 = inttoptr i64 %187 to ptr
+  %189 = load i64, ptr %188, align 8
+  %190 = add i64 %186, 24
+  %191 = inttoptr i64 %190 to ptr
+  %192 = load i64, ptr %191, align 8
+  %193 = add i64 %186, 16
+  %194 = inttoptr i64 %193 to ptr
+  %195 = load i64, ptr %194, align 8
+  %196 = icmp eq i64 %195, 0
+  br i1 %196, label %333, label %197
 197:
-  %198 = phi i64 [ %193, %195 ], [ %237, %236 ]
-  %199 = phi i64 [ 64, %195 ], [ %238, %236 ]
-  %200 = and i64 %198, 1
-  %201 = icmp eq i64 %200, 0
-  br i1 %201, label %236, label %202
-202:
-  %203 = load i64, ptr %20, align 8
-  %204 = shl i64 %199, 3
-  %205 = add i64 %203, %204
-  %206 = inttoptr i64 %205 to ptr
-  %207 = load i64, ptr %206, align 8
-  %208 = icmp slt i64 %207, 1
-  br i1 %208, label %234, label %209
-209:
-  %210 = add nsw i64 %207, -1
-  %211 = load i64, ptr %19, align 8
-  %212 = load i64, ptr %0, align 8
-  %213 = shl nsw i64 %212, 3
-  %214 = mul nsw i64 %213, %156
-  %215 = add nsw i64 %214, %211
-  %216 = mul nsw i64 %213, %210
-  %217 = add nsw i64 %216, %211
-  %218 = tail call i64 @llvm.smax.i64(i64 %212, i64 0)
-  br label %219
-219:
-  %220 = phi i64 [ 0, %209 ], [ %225, %224 ]
-  %221 = icmp eq i64 %220, %218
-  br i1 %221, label %235, label %224
-222:
-  %223 = icmp ult i64 %229, %232
-  br i1 %223, label %234, label %235
+  %198 = add nsw i64 %158, 1
+  br label %199
+199:
+  %200 = phi i64 [ %195, %197 ], [ %239, %238 ]
+  %201 = phi i64 [ 64, %197 ], [ %240, %238 ]
+  %202 = and i64 %200, 1
+  %203 = icmp eq i64 %202, 0
+  br i1 %203, label %238, label %204
+204:
+  %205 = load i64, ptr %20, align 8
+  %206 = shl i64 %201, 3
+  %207 = add i64 %205, %206
+  %208 = inttoptr i64 %207 to ptr
+  %209 = load i64, ptr %208, align 8
+  %210 = icmp slt i64 %209, 1
+  br i1 %210, label %236, label %211
+211:
+  %212 = add nsw i64 %209, -1
+  %213 = load i64, ptr %19, align 8
+  %214 = load i64, ptr %0, align 8
+  %215 = shl nsw i64 %214, 3
+  %216 = mul nsw i64 %215, %158
+  %217 = add nsw i64 %216, %213
+  %218 = mul nsw i64 %215, %212
+  %219 = add nsw i64 %218, %213
+  %220 = tail call i64 @llvm.smax.i64(i64 %214, i64 0)
+  br label %221
+221:
+  %222 = phi i64 [ 0, %211 ], [ %227, %226 ]
+  %223 = icmp eq i64 %222, %220
+  br i1 %223, label %237, label %226
 224:
-  %225 = add nuw i64 %220, 1
-  %226 = shl i64 %220, 3
-  %227 = add i64 %215, %226
-  %228 = inttoptr i64 %227 to ptr
-  %229 = load i64, ptr %228, align 8
-  %230 = add i64 %217, %226
-  %231 = inttoptr i64 %230 to ptr
-  %232 = load i64, ptr %231, align 8
-  %233 = icmp eq i64 %229, %232
-  br i1 %233, label %219, label %222
-234:
-  store i64 %196, ptr %206, align 8
-  br label %235
-235:
-  store i64 1, ptr %21, align 8
-  br label %236
+  %225 = icmp ult i64 %231, %234
+  br i1 %225, label %236, label %237
+226:
+  %227 = add nuw i64 %222, 1
+  %228 = shl i64 %222, 3
+  %229 = add i64 %217, %228
+  %230 = inttoptr i64 %229 to ptr
+  %231 = load i64, ptr %230, align 8
+  %232 = add i64 %219, %228
+  %233 = inttoptr i64 %232 to ptr
+  %234 = load i64, ptr %233, align 8
+  %235 = icmp eq i64 %231, %234
+  br i1 %235, label %221, label %224
 236:
-  %237 = ashr i64 %198, 1
-  %238 = add nuw nsw i64 %199, 1
-  %239 = icmp eq i64 %237, 0
-  br i1 %239, label %331, label %197
-240:
-  %241 = icmp slt i64 %187, 1048577
-  %242 = shl i64 %187, 3
-  %243 = add i64 %242, 1024
-  %244 = select i1 %241, i64 %243, i64 8389632
-  %245 = load i64, ptr %20, align 8
-  %246 = add i64 %245, %244
-  %247 = inttoptr i64 %246 to ptr
-  %248 = load i64, ptr %247, align 8
-  %249 = icmp slt i64 %248, 1
-  br i1 %249, label %275, label %250
-250:
-  %251 = add nsw i64 %248, -1
-  %252 = load i64, ptr %19, align 8
-  %253 = load i64, ptr %0, align 8
-  %254 = shl nsw i64 %253, 3
-  %255 = mul nsw i64 %254, %156
-  %256 = add nsw i64 %255, %252
-  %257 = mul nsw i64 %254, %251
-  %258 = add nsw i64 %257, %252
-  %259 = tail call i64 @llvm.smax.i64(i64 %253, i64 0)
-  br label %260
-260:
-  %261 = phi i64 [ 0, %250 ], [ %266, %265 ]
-  %262 = icmp eq i64 %261, %259
-  br i1 %262, label %277, label %265
-263:
-  %264 = icmp ult i64 %270, %273
-  br i1 %264, label %275, label %277
+  store i64 %198, ptr %208, align 8
+  br label %237
+237:
+  store i64 1, ptr %21, align 8
+  br label %238
+238:
+  %239 = ashr i64 %200, 1
+  %240 = add nuw nsw i64 %201, 1
+  %241 = icmp eq i64 %239, 0
+  br i1 %241, label %333, label %199
+242:
+  %243 = icmp slt i64 %189, 1048577
+  %244 = shl i64 %189, 3
+  %245 = add i64 %244, 1024
+  %246 = select i1 %243, i64 %245, i64 8389632
+  %247 = load i64, ptr %20, align 8
+  %248 = add i64 %247, %246
+  %249 = inttoptr i64 %248 to ptr
+  %250 = load i64, ptr %249, align 8
+  %251 = icmp slt i64 %250, 1
+  br i1 %251, label %277, label %252
+252:
+  %253 = add nsw i64 %250, -1
+  %254 = load i64, ptr %19, align 8
+  %255 = load i64, ptr %0, align 8
+  %256 = shl nsw i64 %255, 3
+  %257 = mul nsw i64 %256, %158
+  %258 = add nsw i64 %257, %254
+  %259 = mul nsw i64 %256, %253
+  %260 = add nsw i64 %259, %254
+  %261 = tail call i64 @llvm.smax.i64(i64 %255, i64 0)
+  br label %262
+262:
+  %263 = phi i64 [ 0, %252 ], [ %268, %267 ]
+  %264 = icmp eq i64 %263, %261
+  br i1 %264, label %279, label %267
 265:
-  %266 = add nuw i64 %261, 1
-  %267 = shl i64 %261, 3
-  %268 = add i64 %256, %267
-  %269 = inttoptr i64 %268 to ptr
-  %270 = load i64, ptr %269, align 8
-  %271 = add i64 %258, %267
-  %272 = inttoptr i64 %271 to ptr
-  %273 = load i64, ptr %272, align 8
-  %274 = icmp eq i64 %270, %273
-  br i1 %274, label %260, label %263
-275:
-  %276 = add nsw i64 %156, 1
-  store i64 %276, ptr %247, align 8
-  br label %277
+  %266 = icmp ult i64 %272, %275
+  br i1 %266, label %277, label %279
+267:
+  %268 = add nuw i64 %263, 1
+  %269 = shl i64 %263, 3
+  %270 = add i64 %258, %269
+  %271 = inttoptr i64 %270 to ptr
+  %272 = load i64, ptr %271, align 8
+  %273 = add i64 %260, %269
+  %274 = inttoptr i64 %273 to ptr
+  %275 = load i64, ptr %274, align 8
+  %276 = icmp eq i64 %272, %275
+  br i1 %276, label %262, label %265
 277:
+  %278 = add nsw i64 %158, 1
+  store i64 %278, ptr %249, align 8
+  br label %279
+279:
   store i64 1, ptr %21, align 8
-  br label %333
-278:
-  %279 = icmp eq i64 %190, 3
-  br i1 %279, label %280, label %289
+  br label %335
 280:
-  %281 = load i64, ptr %23, align 8
-  %282 = load i64, ptr %16, align 8
-  %283 = shl i64 %281, 3
-  %284 = add i64 %283, -8
-  %285 = add i64 %284, %282
-  %286 = inttoptr i64 %285 to ptr
-  %287 = load i64, ptr %286, align 8
-  %288 = add nsw i64 %287, 1
-  store i64 %288, ptr %286, align 8
-  br label %333
-289:
-  %290 = load i64, ptr %22, align 8
-  %291 = icmp eq i64 %290, 0
-  br i1 %291, label %333, label %292
-292:
-  %293 = icmp eq i64 %190, 2
-  %294 = sub i64 0, %190
-  %295 = icmp eq i64 %170, %294
-  %296 = select i1 %293, i1 true, i1 %295
-  br i1 %296, label %297, label %333
-297:
-  %298 = load i64, ptr %20, align 8
-  %299 = add i64 %298, 1024
-  %300 = inttoptr i64 %299 to ptr
-  %301 = load i64, ptr %300, align 8
-  %302 = icmp slt i64 %301, 1
-  br i1 %302, label %328, label %303
-303:
-  %304 = add nsw i64 %301, -1
-  %305 = load i64, ptr %19, align 8
-  %306 = load i64, ptr %0, align 8
-  %307 = shl nsw i64 %306, 3
-  %308 = mul nsw i64 %307, %156
-  %309 = add nsw i64 %308, %305
-  %310 = mul nsw i64 %307, %304
-  %311 = add nsw i64 %310, %305
-  %312 = tail call i64 @llvm.smax.i64(i64 %306, i64 0)
-  br label %313
-313:
-  %314 = phi i64 [ 0, %303 ], [ %319, %318 ]
-  %315 = icmp eq i64 %314, %312
-  br i1 %315, label %330, label %318
-316:
-  %317 = icmp ult i64 %323, %326
-  br i1 %317, label %328, label %330
+  %281 = icmp eq i64 %192, 3
+  br i1 %281, label %282, label %291
+282:
+  %283 = load i64, ptr %23, align 8
+  %284 = load i64, ptr %16, align 8
+  %285 = shl i64 %283, 3
+  %286 = add i64 %285, -8
+  %287 = add i64 %286, %284
+  %288 = inttoptr i64 %287 to ptr
+  %289 = load i64, ptr %288, align 8
+  %290 = add nsw i64 %289, 1
+  store i64 %290, ptr %288, align 8
+  br label %335
+291:
+  %292 = load i64, ptr %22, align 8
+  %293 = icmp eq i64 %292, 0
+  br i1 %293, label %335, label %294
+294:
+  %295 = icmp eq i64 %192, 2
+  %296 = sub i64 0, %192
+  %297 = icmp eq i64 %172, %296
+  %298 = select i1 %295, i1 true, i1 %297
+  br i1 %298, label %299, label %335
+299:
+  %300 = load i64, ptr %20, align 8
+  %301 = add i64 %300, 1024
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load i64, ptr %302, align 8
+  %304 = icmp slt i64 %303, 1
+  br i1 %304, label %330, label %305
+305:
+  %306 = add nsw i64 %303, -1
+  %307 = load i64, ptr %19, align 8
+  %308 = load i64, ptr %0, align 8
+  %309 = shl nsw i64 %308, 3
+  %310 = mul nsw i64 %309, %158
+  %311 = add nsw i64 %310, %307
+  %312 = mul nsw i64 %309, %306
+  %313 = add nsw i64 %312, %307
+  %314 = tail call i64 @llvm.smax.i64(i64 %308, i64 0)
+  br label %315
+315:
+  %316 = phi i64 [ 0, %305 ], [ %321, %320 ]
+  %317 = icmp eq i64 %316, %314
+  br i1 %317, label %332, label %320
 318:
-  %319 = add nuw i64 %314, 1
-  %320 = shl i64 %314, 3
-  %321 = add i64 %309, %320
-  %322 = inttoptr i64 %321 to ptr
-  %323 = load i64, ptr %322, align 8
-  %324 = add i64 %311, %320
-  %325 = inttoptr i64 %324 to ptr
-  %326 = load i64, ptr %325, align 8
-  %327 = icmp eq i64 %323, %326
-  br i1 %327, label %313, label %316
-328:
-  %329 = add nsw i64 %156, 1
-  store i64 %329, ptr %300, align 8
-  br label %330
+  %319 = icmp ult i64 %325, %328
+  br i1 %319, label %330, label %332
+320:
+  %321 = add nuw i64 %316, 1
+  %322 = shl i64 %316, 3
+  %323 = add i64 %311, %322
+  %324 = inttoptr i64 %323 to ptr
+  %325 = load i64, ptr %324, align 8
+  %326 = add i64 %313, %322
+  %327 = inttoptr i64 %326 to ptr
+  %328 = load i64, ptr %327, align 8
+  %329 = icmp eq i64 %325, %328
+  br i1 %329, label %315, label %318
 330:
+  %331 = add nsw i64 %158, 1
+  store i64 %331, ptr %302, align 8
+  br label %332
+332:
   store i64 1, ptr %21, align 8
-  br label %333
-331:
-  %332 = icmp eq i64 %187, 0
-  br i1 %332, label %278, label %240
+  br label %335
 333:
-  %334 = load i64, ptr %24, align 8
-  %335 = icmp eq i64 %334, 0
-  br i1 %335, label %394, label %336
-336:
-  %337 = load i64, ptr %25, align 8
-  %338 = load i64, ptr %26, align 8
-  %339 = load i64, ptr %0, align 8
-  %340 = and i64 %339, 1
-  %341 = icmp eq i64 %340, 0
-  br i1 %341, label %348, label %342
-342:
-  %343 = shl i64 %339, 3
-  %344 = add i64 %159, -8
-  %345 = add i64 %344, %343
-  %346 = inttoptr i64 %345 to ptr
-  %347 = load i64, ptr %346, align 8
-  br label %348
-348:
-  %349 = phi i64 [ %347, %342 ], [ -7046029254386353131, %336 ]
-  %350 = icmp slt i64 %339, 2
-  br i1 %350, label %351, label %360
-351:
-  %352 = phi i64 [ %349, %360 ], [ %349, %348 ], [ %392, %370 ]
-  %353 = mul i64 %352, -2960836687051489901
-  %354 = lshr i64 %353, 49
-  %355 = and i64 %354, %338
-  %356 = shl i64 %339, 3
-  %357 = mul i64 %356, %355
-  %358 = add nsw i64 %357, %337
-  %359 = icmp slt i64 %339, 4
-  br i1 %359, label %1715, label %1704
-360:
-  %361 = add nsw i64 %339, -1
-  %362 = and i64 %361, -9223372036854775807
-  %363 = icmp eq i64 %362, 1
-  %364 = lshr i64 %361, 1
-  %365 = zext i1 %363 to i64
-  %366 = add nuw nsw i64 %364, %365
-  %367 = icmp eq i64 %366, 0
-  br i1 %367, label %351, label %368
-368:
-  %369 = add i64 %159, 8
-  br label %370
+  %334 = icmp eq i64 %189, 0
+  br i1 %334, label %280, label %242
+335:
+  %336 = load i64, ptr %24, align 8
+  %337 = icmp eq i64 %336, 0
+  br i1 %337, label %396, label %338
+338:
+  %339 = load i64, ptr %25, align 8
+  %340 = load i64, ptr %26, align 8
+  %341 = load i64, ptr %0, align 8
+  %342 = and i64 %341, 1
+  %343 = icmp eq i64 %342, 0
+  br i1 %343, label %350, label %344
+344:
+  %345 = shl i64 %341, 3
+  %346 = add i64 %161, -8
+  %347 = add i64 %346, %345
+  %348 = inttoptr i64 %347 to ptr
+  %349 = load i64, ptr %348, align 8
+  br label %350
+350:
+  %351 = phi i64 [ %349, %344 ], [ -7046029254386353131, %338 ]
+  %352 = icmp slt i64 %341, 2
+  br i1 %352, label %353, label %362
+353:
+  %354 = phi i64 [ %351, %362 ], [ %351, %350 ], [ %394, %372 ]
+  %355 = mul i64 %354, -2960836687051489901
+  %356 = lshr i64 %355, 49
+  %357 = and i64 %356, %340
+  %358 = shl i64 %341, 3
+  %359 = mul i64 %358, %357
+  %360 = add nsw i64 %359, %339
+  %361 = icmp slt i64 %341, 4
+  br i1 %361, label %1717, label %1706
+362:
+  %363 = add nsw i64 %341, -1
+  %364 = and i64 %363, -9223372036854775807
+  %365 = icmp eq i64 %364, 1
+  %366 = lshr i64 %363, 1
+  %367 = zext i1 %365 to i64
+  %368 = add nuw nsw i64 %366, %367
+  %369 = icmp eq i64 %368, 0
+  br i1 %369, label %353, label %370
 370:
-  %371 = phi i64 [ %349, %368 ], [ %392, %370 ]
-  %372 = phi i64 [ %366, %368 ], [ %374, %370 ]
-  %373 = phi i64 [ 0, %368 ], [ %375, %370 ]
-  %374 = add nsw i64 %372, -1
-  %375 = add nuw i64 %373, 2
-  %376 = shl i64 %373, 3
-  %377 = add i64 %376, %159
-  %378 = inttoptr i64 %377 to ptr
-  %379 = load i64, ptr %378, align 8
-  %380 = xor i64 %379, -2960836687051489901
-  %381 = add i64 %369, %376
-  %382 = inttoptr i64 %381 to ptr
-  %383 = load i64, ptr %382, align 8
-  %384 = add i64 %373, -7046029254386353131
-  %385 = xor i64 %383, %384
-  %386 = zext i64 %380 to i128
-  %387 = zext i64 %385 to i128
-  %388 = mul nuw i128 %387, %386
-  %389 = lshr i128 %388, 64
-  %390 = xor i128 %389, %388
-  %391 = trunc i128 %390 to i64
-  %392 = xor i64 %371, %391
-  %393 = icmp samesign ugt i64 %372, 1
-  br i1 %393, label %370, label %351
-394:
-  %395 = phi i64 [ %1737, %1736 ], [ %163, %333 ]
-  %396 = trunc i64 %156 to i32
-  %397 = insertelement <24 x i32> poison, i32 %396, i64 0
-  %398 = shufflevector <24 x i32> %397, <24 x i32> poison, <24 x i32> zeroinitializer
-  %399 = shl i64 %155, 2
-  %400 = add i64 %399, %131
-  %401 = inttoptr i64 %400 to ptr
-  store <24 x i32> %398, ptr %401, align 4
-  %402 = add i64 %395, -24
-  %403 = icmp slt i64 %402, 1
-  br i1 %403, label %1738, label %404
-404:
-  %405 = urem i64 %402, 24
-  %406 = icmp ne i64 %405, 0
-  %407 = udiv i64 %402, 24
-  %408 = zext i1 %406 to i64
-  %409 = add nuw nsw i64 %407, %408
-  %410 = icmp eq i64 %409, 0
-  br i1 %410, label %1738, label %411
-411:
-  %412 = phi i64 [ %414, %411 ], [ %409, %404 ]
-  %413 = phi i64 [ %415, %411 ], [ 24, %404 ]
-  %414 = add nsw i64 %412, -1
-  %415 = add i64 %413, 24
-  %416 = add nsw i64 %413, %155
-  %417 = shl i64 %416, 2
-  %418 = add i64 %417, %131
-  %419 = inttoptr i64 %418 to ptr
-  store <24 x i32> %398, ptr %419, align 4
-  %420 = icmp samesign ugt i64 %412, 1
-  br i1 %420, label %411, label %1738
-421:
-  store i64 %163, ptr %27, align 8
-  %422 = load i64, ptr %8, align 8
-  %423 = inttoptr i64 %422 to ptr
-  %424 = load i64, ptr %423, align 8
-  %425 = icmp eq i64 %424, 0
-  br i1 %425, label %427, label %426
-426:
+  %371 = add i64 %161, 8
+  br label %372
+372:
+  %373 = phi i64 [ %351, %370 ], [ %394, %372 ]
+  %374 = phi i64 [ %368, %370 ], [ %376, %372 ]
+  %375 = phi i64 [ 0, %370 ], [ %377, %372 ]
+  %376 = add nsw i64 %374, -1
+  %377 = add nuw i64 %375, 2
+  %378 = shl i64 %375, 3
+  %379 = add i64 %378, %161
+  %380 = inttoptr i64 %379 to ptr
+  %381 = load i64, ptr %380, align 8
+  %382 = xor i64 %381, -2960836687051489901
+  %383 = add i64 %371, %378
+  %384 = inttoptr i64 %383 to ptr
+  %385 = load i64, ptr %384, align 8
+  %386 = add i64 %375, -7046029254386353131
+  %387 = xor i64 %385, %386
+  %388 = zext i64 %382 to i128
+  %389 = zext i64 %387 to i128
+  %390 = mul nuw i128 %389, %388
+  %391 = lshr i128 %390, 64
+  %392 = xor i128 %391, %390
+  %393 = trunc i128 %392 to i64
+  %394 = xor i64 %373, %393
+  %395 = icmp samesign ugt i64 %374, 1
+  br i1 %395, label %372, label %353
+396:
+  %397 = phi i64 [ %1739, %1738 ], [ %165, %335 ]
+  %398 = trunc i64 %158 to i32
+  %399 = insertelement <24 x i32> poison, i32 %398, i64 0
+  %400 = shufflevector <24 x i32> %399, <24 x i32> poison, <24 x i32> zeroinitializer
+  %401 = shl i64 %157, 2
+  %402 = add i64 %401, %133
+  %403 = inttoptr i64 %402 to ptr
+  store <24 x i32> %400, ptr %403, align 4
+  %404 = add i64 %397, -24
+  %405 = icmp slt i64 %404, 1
+  br i1 %405, label %1740, label %406
+406:
+  %407 = urem i64 %404, 24
+  %408 = icmp ne i64 %407, 0
+  %409 = udiv i64 %404, 24
+  %410 = zext i1 %408 to i64
+  %411 = add nuw nsw i64 %409, %410
+  %412 = icmp eq i64 %411, 0
+  br i1 %412, label %1740, label %413
+413:
+  %414 = phi i64 [ %416, %413 ], [ %411, %406 ]
+  %415 = phi i64 [ %417, %413 ], [ 24, %406 ]
+  %416 = add nsw i64 %414, -1
+  %417 = add i64 %415, 24
+  %418 = add nsw i64 %415, %157
+  %419 = shl i64 %418, 2
+  %420 = add i64 %419, %133
+  %421 = inttoptr i64 %420 to ptr
+  store <24 x i32> %400, ptr %421, align 4
+  %422 = icmp samesign ugt i64 %414, 1
+  br i1 %422, label %413, label %1740
+423:
+  store i64 %165, ptr %27, align 8
+  %424 = load i64, ptr %8, align 8
+  %425 = inttoptr i64 %424 to ptr
+  %426 = load i64, ptr %425, align 8
+  %427 = icmp eq i64 %426, 0
+  br i1 %427, label %429, label %428
+428:
   store i64 0, ptr %28, align 8
-  br label %1743
-427:
-  %428 = phi i64 [ %153, %421 ], [ 0, %123 ], [ %173, %144 ]
-  %429 = phi i64 [ %154, %421 ], [ 0, %123 ], [ %171, %144 ]
-  %430 = phi i64 [ %155, %421 ], [ 0, %123 ], [ %146, %144 ]
-  %431 = phi i64 [ 4, %421 ], [ 0, %123 ], [ 0, %144 ]
-  %432 = phi i64 [ %156, %421 ], [ %47, %123 ], [ %145, %144 ]
-  %433 = load i64, ptr %0, align 8
-  %434 = load i64, ptr %29, align 8
-  %435 = icmp slt i64 %434, %433
-  %436 = icmp sgt i64 %433, 4
-  %437 = or i1 %436, %435
-  br i1 %437, label %441, label %438
-438:
-  %439 = load i64, ptr %30, align 8
-  %440 = icmp eq i64 %439, 0
-  br i1 %440, label %673, label %441
-441:
-  %442 = load i64, ptr %32, align 8
-  %443 = load i64, ptr %35, align 8
-  %444 = load i64, ptr %36, align 8
-  %445 = icmp sgt i64 %434, 4
-  %446 = add i64 %434, -5
-  %447 = icmp ult i64 %446, 8
-  %448 = icmp slt i64 %430, 1
-  br i1 %447, label %449, label %455
-449:
-  br i1 %448, label %1698, label %450
-450:
-  %451 = add nsw i64 %434, -4
-  %452 = shl nuw nsw i64 %451, 2
-  %453 = and i64 %452, 9223372036854775800
-  %454 = shl nuw nsw i64 %451, 3
-  br label %604
-455:
-  br i1 %448, label %1698, label %456
-456:
-  %457 = add nsw i64 %434, -1
-  %458 = icmp slt i64 %434, 2
-  %459 = and i64 %457, -9223372036854775807
-  %460 = icmp eq i64 %459, 1
-  %461 = icmp ugt i64 %457, 1
-  %462 = zext i1 %461 to i64
-  %463 = zext i1 %460 to i64
-  %464 = add nuw nsw i64 %463, %462
-  %465 = and i64 %434, 1
-  %466 = icmp eq i64 %465, 0
-  %467 = shl i64 %457, 3
-  %468 = tail call i64 @llvm.usub.sat.i64(i64 %434, i64 12)
-  %469 = icmp sgt i64 %468, 0
-  %470 = shl nsw i64 %468, 3
-  %471 = sub nsw i64 %434, %468
-  %472 = shl i64 %471, 2
-  %473 = and i64 %472, -8
-  %474 = add i64 %473, -16
-  %475 = shl i64 %434, 3
-  %476 = add i64 %475, -32
-  %477 = icmp eq i64 %464, 0
-  %478 = select i1 %458, i1 true, i1 %477
-  br label %649
-479:
-  br i1 %469, label %480, label %522
-480:
-  %481 = phi i64 [ %519, %480 ], [ -7046029254386353131, %479 ]
-  %482 = phi i64 [ %520, %480 ], [ 0, %479 ]
-  %483 = shl nsw i64 %482, 3
-  %484 = add nsw i64 %483, %654
-  %485 = inttoptr i64 %484 to ptr
-  %486 = load <8 x i32>, ptr %485, align 8
-  %487 = add i64 %484, 32
-  %488 = inttoptr i64 %487 to ptr
-  %489 = load <8 x i32>, ptr %488, align 8
-  %490 = add i64 %484, 64
-  %491 = inttoptr i64 %490 to ptr
-  %492 = load <8 x i32>, ptr %491, align 8
-  %493 = add <8 x i32> %486, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %494 = bitcast <8 x i32> %493 to <4 x i64>
-  %495 = bitcast <8 x i32> %493 to <4 x i64>
-  %496 = and <4 x i64> %495, splat (i64 4294967295)
-  %497 = lshr <4 x i64> %494, splat (i64 32)
-  %498 = mul nuw <4 x i64> %496, %497
-  %499 = add <8 x i32> %489, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %500 = bitcast <8 x i32> %499 to <4 x i64>
-  %501 = bitcast <8 x i32> %499 to <4 x i64>
-  %502 = and <4 x i64> %501, splat (i64 4294967295)
-  %503 = lshr <4 x i64> %500, splat (i64 32)
-  %504 = mul nuw <4 x i64> %502, %503
-  %505 = add <8 x i32> %492, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %506 = bitcast <8 x i32> %505 to <4 x i64>
-  %507 = bitcast <8 x i32> %505 to <4 x i64>
-  %508 = and <4 x i64> %507, splat (i64 4294967295)
-  %509 = lshr <4 x i64> %506, splat (i64 32)
-  %510 = mul nuw <4 x i64> %508, %509
-  %511 = add <4 x i64> %504, %498
-  %512 = add <4 x i64> %511, %510
-  %513 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %512)
-  %514 = xor i64 %513, %481
-  %515 = zext i64 %514 to i128
-  %516 = mul nuw i128 %515, 15485907386658061715
-  %517 = lshr i128 %516, 64
-  %518 = xor i128 %517, %516
-  %519 = trunc i128 %518 to i64
-  %520 = add nuw nsw i64 %482, 12
-  %521 = icmp slt i64 %520, %468
-  br i1 %521, label %480, label %522
-522:
-  %523 = phi i64 [ -7046029254386353131, %479 ], [ %519, %480 ]
-  %524 = add nsw i64 %654, %470
-  %525 = inttoptr i64 %524 to ptr
-  %526 = load <8 x i32>, ptr %525, align 8
-  %527 = add i64 %474, %524
-  %528 = inttoptr i64 %527 to ptr
-  %529 = load <8 x i32>, ptr %528, align 8
-  %530 = add i64 %476, %654
-  %531 = inttoptr i64 %530 to ptr
-  %532 = load <8 x i32>, ptr %531, align 8
-  %533 = add <8 x i32> %526, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %534 = bitcast <8 x i32> %533 to <4 x i64>
-  %535 = bitcast <8 x i32> %533 to <4 x i64>
-  %536 = and <4 x i64> %535, splat (i64 4294967295)
-  %537 = lshr <4 x i64> %534, splat (i64 32)
-  %538 = mul nuw <4 x i64> %536, %537
-  %539 = add <8 x i32> %529, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %540 = bitcast <8 x i32> %539 to <4 x i64>
-  %541 = bitcast <8 x i32> %539 to <4 x i64>
-  %542 = and <4 x i64> %541, splat (i64 4294967295)
-  %543 = lshr <4 x i64> %540, splat (i64 32)
-  %544 = mul nuw <4 x i64> %542, %543
-  %545 = add <8 x i32> %532, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %546 = bitcast <8 x i32> %545 to <4 x i64>
-  %547 = bitcast <8 x i32> %545 to <4 x i64>
-  %548 = and <4 x i64> %547, splat (i64 4294967295)
-  %549 = lshr <4 x i64> %546, splat (i64 32)
-  %550 = mul nuw <4 x i64> %548, %549
-  %551 = add <4 x i64> %544, %538
-  %552 = add <4 x i64> %551, %550
-  %553 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %552)
-  %554 = xor i64 %553, %523
-  %555 = zext i64 %554 to i128
-  %556 = mul nuw i128 %555, 15485907386658061715
-  %557 = lshr i128 %556, 64
-  %558 = xor i128 %557, %556
-  %559 = trunc i128 %558 to i64
-  br label %655
-560:
-  br i1 %478, label %561, label %578
-561:
-  %562 = phi i64 [ -7046029254386353131, %560 ], [ %600, %580 ]
-  br i1 %466, label %568, label %563
+  br label %1745
+429:
+  %430 = phi i64 [ %155, %423 ], [ 0, %125 ], [ %175, %146 ]
+  %431 = phi i64 [ %156, %423 ], [ 0, %125 ], [ %173, %146 ]
+  %432 = phi i64 [ %157, %423 ], [ 0, %125 ], [ %148, %146 ]
+  %433 = phi i64 [ 4, %423 ], [ 0, %125 ], [ 0, %146 ]
+  %434 = phi i64 [ %158, %423 ], [ %49, %125 ], [ %147, %146 ]
+  %435 = load i64, ptr %0, align 8
+  %436 = load i64, ptr %29, align 8
+  %437 = icmp slt i64 %436, %435
+  %438 = icmp sgt i64 %435, 4
+  %439 = or i1 %438, %437
+  br i1 %439, label %443, label %440
+440:
+  %441 = load i64, ptr %30, align 8
+  %442 = icmp eq i64 %441, 0
+  br i1 %442, label %675, label %443
+443:
+  %444 = load i64, ptr %32, align 8
+  %445 = load i64, ptr %35, align 8
+  %446 = load i64, ptr %36, align 8
+  %447 = icmp sgt i64 %436, 4
+  %448 = add i64 %436, -5
+  %449 = icmp ult i64 %448, 8
+  %450 = icmp slt i64 %432, 1
+  br i1 %449, label %451, label %457
+451:
+  br i1 %450, label %1700, label %452
+452:
+  %453 = add nsw i64 %436, -4
+  %454 = shl nuw nsw i64 %453, 2
+  %455 = and i64 %454, 9223372036854775800
+  %456 = shl nuw nsw i64 %453, 3
+  br label %606
+457:
+  br i1 %450, label %1700, label %458
+458:
+  %459 = add nsw i64 %436, -1
+  %460 = icmp slt i64 %436, 2
+  %461 = and i64 %459, -9223372036854775807
+  %462 = icmp eq i64 %461, 1
+  %463 = icmp ugt i64 %459, 1
+  %464 = zext i1 %463 to i64
+  %465 = zext i1 %462 to i64
+  %466 = add nuw nsw i64 %465, %464
+  %467 = and i64 %436, 1
+  %468 = icmp eq i64 %467, 0
+  %469 = shl i64 %459, 3
+  %470 = tail call i64 @llvm.usub.sat.i64(i64 %436, i64 12)
+  %471 = icmp sgt i64 %470, 0
+  %472 = shl nsw i64 %470, 3
+  %473 = sub nsw i64 %436, %470
+  %474 = shl i64 %473, 2
+  %475 = and i64 %474, -8
+  %476 = add i64 %475, -16
+  %477 = shl i64 %436, 3
+  %478 = add i64 %477, -32
+  %479 = icmp eq i64 %466, 0
+  %480 = select i1 %460, i1 true, i1 %479
+  br label %651
+481:
+  br i1 %471, label %482, label %524
+482:
+  %483 = phi i64 [ %521, %482 ], [ -7046029254386353131, %481 ]
+  %484 = phi i64 [ %522, %482 ], [ 0, %481 ]
+  %485 = shl nsw i64 %484, 3
+  %486 = add nsw i64 %485, %656
+  %487 = inttoptr i64 %486 to ptr
+  %488 = load <8 x i32>, ptr %487, align 8
+  %489 = add i64 %486, 32
+  %490 = inttoptr i64 %489 to ptr
+  %491 = load <8 x i32>, ptr %490, align 8
+  %492 = add i64 %486, 64
+  %493 = inttoptr i64 %492 to ptr
+  %494 = load <8 x i32>, ptr %493, align 8
+  %495 = add <8 x i32> %488, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %496 = bitcast <8 x i32> %495 to <4 x i64>
+  %497 = bitcast <8 x i32> %495 to <4 x i64>
+  %498 = and <4 x i64> %497, splat (i64 4294967295)
+  %499 = lshr <4 x i64> %496, splat (i64 32)
+  %500 = mul nuw <4 x i64> %498, %499
+  %501 = add <8 x i32> %491, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %502 = bitcast <8 x i32> %501 to <4 x i64>
+  %503 = bitcast <8 x i32> %501 to <4 x i64>
+  %504 = and <4 x i64> %503, splat (i64 4294967295)
+  %505 = lshr <4 x i64> %502, splat (i64 32)
+  %506 = mul nuw <4 x i64> %504, %505
+  %507 = add <8 x i32> %494, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %508 = bitcast <8 x i32> %507 to <4 x i64>
+  %509 = bitcast <8 x i32> %507 to <4 x i64>
+  %510 = and <4 x i64> %509, splat (i64 4294967295)
+  %511 = lshr <4 x i64> %508, splat (i64 32)
+  %512 = mul nuw <4 x i64> %510, %511
+  %513 = add <4 x i64> %506, %500
+  %514 = add <4 x i64> %513, %512
+  %515 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %514)
+  %516 = xor i64 %515, %483
+  %517 = zext i64 %516 to i128
+  %518 = mul nuw i128 %517, 15485907386658061715
+  %519 = lshr i128 %518, 64
+  %520 = xor i128 %519, %518
+  %521 = trunc i128 %520 to i64
+  %522 = add nuw nsw i64 %484, 12
+  %523 = icmp slt i64 %522, %470
+  br i1 %523, label %482, label %524
+524:
+  %525 = phi i64 [ -7046029254386353131, %481 ], [ %521, %482 ]
+  %526 = add nsw i64 %656, %472
+  %527 = inttoptr i64 %526 to ptr
+  %528 = load <8 x i32>, ptr %527, align 8
+  %529 = add i64 %476, %526
+  %530 = inttoptr i64 %529 to ptr
+  %531 = load <8 x i32>, ptr %530, align 8
+  %532 = add i64 %478, %656
+  %533 = inttoptr i64 %532 to ptr
+  %534 = load <8 x i32>, ptr %533, align 8
+  %535 = add <8 x i32> %528, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %536 = bitcast <8 x i32> %535 to <4 x i64>
+  %537 = bitcast <8 x i32> %535 to <4 x i64>
+  %538 = and <4 x i64> %537, splat (i64 4294967295)
+  %539 = lshr <4 x i64> %536, splat (i64 32)
+  %540 = mul nuw <4 x i64> %538, %539
+  %541 = add <8 x i32> %531, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %542 = bitcast <8 x i32> %541 to <4 x i64>
+  %543 = bitcast <8 x i32> %541 to <4 x i64>
+  %544 = and <4 x i64> %543, splat (i64 4294967295)
+  %545 = lshr <4 x i64> %542, splat (i64 32)
+  %546 = mul nuw <4 x i64> %544, %545
+  %547 = add <8 x i32> %534, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %548 = bitcast <8 x i32> %547 to <4 x i64>
+  %549 = bitcast <8 x i32> %547 to <4 x i64>
+  %550 = and <4 x i64> %549, splat (i64 4294967295)
+  %551 = lshr <4 x i64> %548, splat (i64 32)
+  %552 = mul nuw <4 x i64> %550, %551
+  %553 = add <4 x i64> %546, %540
+  %554 = add <4 x i64> %553, %552
+  %555 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %554)
+  %556 = xor i64 %555, %525
+  %557 = zext i64 %556 to i128
+  %558 = mul nuw i128 %557, 15485907386658061715
+  %559 = lshr i128 %558, 64
+  %560 = xor i128 %559, %558
+  %561 = trunc i128 %560 to i64
+  br label %657
+562:
+  br i1 %480, label %563, label %580
 563:
-  %564 = add i64 %654, %467
-  %565 = inttoptr i64 %564 to ptr
-  %566 = load i64, ptr %565, align 8
-  %567 = xor i64 %566, %562
-  br label %568
-568:
-  %569 = phi i64 [ %567, %563 ], [ %562, %561 ]
-  %570 = lshr i64 %569, 32
-  %571 = xor i64 %570, %569
-  %572 = mul i64 %571, -2960836687051489901
-  %573 = lshr i64 %572, 32
-  %574 = xor i64 %573, %572
-  %575 = mul i64 %574, -2960836687051489901
-  %576 = lshr i64 %575, 32
-  %577 = xor i64 %576, %575
-  br label %655
-578:
-  %579 = add i64 %654, 8
-  br label %580
+  %564 = phi i64 [ -7046029254386353131, %562 ], [ %602, %582 ]
+  br i1 %468, label %570, label %565
+565:
+  %566 = add i64 %656, %469
+  %567 = inttoptr i64 %566 to ptr
+  %568 = load i64, ptr %567, align 8
+  %569 = xor i64 %568, %564
+  br label %570
+570:
+  %571 = phi i64 [ %569, %565 ], [ %564, %563 ]
+  %572 = lshr i64 %571, 32
+  %573 = xor i64 %572, %571
+  %574 = mul i64 %573, -2960836687051489901
+  %575 = lshr i64 %574, 32
+  %576 = xor i64 %575, %574
+  %577 = mul i64 %576, -2960836687051489901
+  %578 = lshr i64 %577, 32
+  %579 = xor i64 %578, %577
+  br label %657
 580:
-  %581 = phi i64 [ -7046029254386353131, %578 ], [ %600, %580 ]
-  %582 = phi i64 [ 0, %578 ], [ %585, %580 ]
-  %583 = phi i64 [ %464, %578 ], [ %584, %580 ]
-  %584 = add nsw i64 %583, -1
-  %585 = add nuw nsw i64 %582, 2
-  %586 = shl i64 %582, 3
-  %587 = add i64 %586, %654
-  %588 = inttoptr i64 %587 to ptr
-  %589 = load i64, ptr %588, align 8
-  %590 = xor i64 %589, -2960836687051489901
-  %591 = add i64 %579, %586
-  %592 = inttoptr i64 %591 to ptr
-  %593 = load i64, ptr %592, align 8
-  %594 = xor i64 %593, %581
-  %595 = zext i64 %590 to i128
-  %596 = zext i64 %594 to i128
-  %597 = mul nuw i128 %596, %595
-  %598 = lshr i128 %597, 64
-  %599 = xor i128 %598, %597
-  %600 = trunc i128 %599 to i64
-  %601 = icmp sgt i64 %583, 1
-  br i1 %601, label %580, label %561
-602:
-  %603 = sub nsw i64 64, %444
-  br label %661
+  %581 = add i64 %656, 8
+  br label %582
+582:
+  %583 = phi i64 [ -7046029254386353131, %580 ], [ %602, %582 ]
+  %584 = phi i64 [ 0, %580 ], [ %587, %582 ]
+  %585 = phi i64 [ %466, %580 ], [ %586, %582 ]
+  %586 = add nsw i64 %585, -1
+  %587 = add nuw nsw i64 %584, 2
+  %588 = shl i64 %584, 3
+  %589 = add i64 %588, %656
+  %590 = inttoptr i64 %589 to ptr
+  %591 = load i64, ptr %590, align 8
+  %592 = xor i64 %591, -2960836687051489901
+  %593 = add i64 %581, %588
+  %594 = inttoptr i64 %593 to ptr
+  %595 = load i64, ptr %594, align 8
+  %596 = xor i64 %595, %583
+  %597 = zext i64 %592 to i128
+  %598 = zext i64 %596 to i128
+  %599 = mul nuw i128 %598, %597
+  %600 = lshr i128 %599, 64
+  %601 = xor i128 %600, %599
+  %602 = trunc i128 %601 to i64
+  %603 = icmp sgt i64 %585, 1
+  br i1 %603, label %582, label %563
 604:
-  %605 = phi i64 [ 0, %450 ], [ %606, %604 ]
-  %606 = add nuw nsw i64 %605, 1
-  %607 = shl i64 %605, 3
-  %608 = mul nsw i64 %607, %433
-  %609 = add nsw i64 %608, %130
-  %610 = inttoptr i64 %609 to ptr
-  %611 = load <8 x i32>, ptr %610, align 8
-  %612 = add i64 %609, %453
-  %613 = inttoptr i64 %612 to ptr
-  %614 = load <8 x i32>, ptr %613, align 8
-  %615 = add i64 %609, %454
-  %616 = inttoptr i64 %615 to ptr
-  %617 = load <8 x i32>, ptr %616, align 8
-  %618 = add <8 x i32> %611, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %619 = bitcast <8 x i32> %618 to <4 x i64>
-  %620 = bitcast <8 x i32> %618 to <4 x i64>
-  %621 = and <4 x i64> %620, splat (i64 4294967295)
-  %622 = lshr <4 x i64> %619, splat (i64 32)
-  %623 = mul nuw <4 x i64> %621, %622
-  %624 = add <8 x i32> %614, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %625 = bitcast <8 x i32> %624 to <4 x i64>
-  %626 = bitcast <8 x i32> %624 to <4 x i64>
-  %627 = and <4 x i64> %626, splat (i64 4294967295)
-  %628 = lshr <4 x i64> %625, splat (i64 32)
-  %629 = mul nuw <4 x i64> %627, %628
-  %630 = add <8 x i32> %617, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %631 = bitcast <8 x i32> %630 to <4 x i64>
-  %632 = bitcast <8 x i32> %630 to <4 x i64>
-  %633 = and <4 x i64> %632, splat (i64 4294967295)
-  %634 = lshr <4 x i64> %631, splat (i64 32)
-  %635 = mul nuw <4 x i64> %633, %634
-  %636 = add <4 x i64> %629, %623
-  %637 = add <4 x i64> %636, %635
-  %638 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %637)
-  %639 = xor i64 %638, -7046029254386353131
-  %640 = zext i64 %639 to i128
-  %641 = mul nuw i128 %640, 15485907386658061715
-  %642 = lshr i128 %641, 64
-  %643 = xor i128 %642, %641
-  %644 = trunc i128 %643 to i64
-  %645 = or i64 %644, 4294967296
-  %646 = add i64 %607, %442
-  %647 = inttoptr i64 %646 to ptr
-  store i64 %645, ptr %647, align 8
-  %648 = icmp eq i64 %606, %430
-  br i1 %648, label %602, label %604
-649:
-  %650 = phi i64 [ 0, %456 ], [ %651, %655 ]
-  %651 = add nuw nsw i64 %650, 1
-  %652 = shl i64 %650, 3
-  %653 = mul nsw i64 %652, %433
-  %654 = add nsw i64 %653, %130
-  br i1 %445, label %479, label %560
-655:
-  %656 = phi i64 [ %559, %522 ], [ %577, %568 ]
-  %657 = or i64 %656, 4294967296
-  %658 = add i64 %652, %442
-  %659 = inttoptr i64 %658 to ptr
-  store i64 %657, ptr %659, align 8
-  %660 = icmp eq i64 %651, %430
-  br i1 %660, label %602, label %649
-661:
-  %662 = phi i64 [ 0, %602 ], [ %663, %661 ]
-  %663 = add nuw nsw i64 %662, 1
-  %664 = shl i64 %662, 3
-  %665 = add i64 %664, %442
-  %666 = inttoptr i64 %665 to ptr
-  %667 = load i64, ptr %666, align 8
-  %668 = lshr i64 %667, %603
-  %669 = shl nsw i64 %668, 6
-  %670 = add nsw i64 %669, %443
-  %671 = inttoptr i64 %670 to ptr
-  tail call void @llvm.prefetch.p0(ptr %671, i32 0, i32 3, i32 1)
-  %672 = icmp eq i64 %663, %430
-  br i1 %672, label %1698, label %661
-673:
-  %674 = load i64, ptr %31, align 8
-  %675 = icmp eq i64 %127, %674
-  br i1 %675, label %680, label %676
-676:
-  %677 = load i64, ptr %24, align 8
-  %678 = icmp eq i64 %677, 0
-  %679 = select i1 %678, i64 %432, i64 %47
-  br label %680
-680:
-  %681 = phi i64 [ %47, %673 ], [ %679, %676 ]
-  %682 = load i64, ptr %32, align 8
-  %683 = load i64, ptr %33, align 8
-  %684 = load i64, ptr %34, align 8
-  %685 = load i64, ptr %26, align 8
-  switch i64 %433, label %1361 [
-    i64 1, label %686
-    i64 2, label %809
-    i64 3, label %972
-    i64 4, label %1161
+  %605 = sub nsw i64 64, %446
+  br label %663
+606:
+  %607 = phi i64 [ 0, %452 ], [ %608, %606 ]
+  %608 = add nuw nsw i64 %607, 1
+  %609 = shl i64 %607, 3
+  %610 = mul nsw i64 %609, %435
+  %611 = add nsw i64 %610, %132
+  %612 = inttoptr i64 %611 to ptr
+  %613 = load <8 x i32>, ptr %612, align 8
+  %614 = add i64 %611, %455
+  %615 = inttoptr i64 %614 to ptr
+  %616 = load <8 x i32>, ptr %615, align 8
+  %617 = add i64 %611, %456
+  %618 = inttoptr i64 %617 to ptr
+  %619 = load <8 x i32>, ptr %618, align 8
+  %620 = add <8 x i32> %613, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %621 = bitcast <8 x i32> %620 to <4 x i64>
+  %622 = bitcast <8 x i32> %620 to <4 x i64>
+  %623 = and <4 x i64> %622, splat (i64 4294967295)
+  %624 = lshr <4 x i64> %621, splat (i64 32)
+  %625 = mul nuw <4 x i64> %623, %624
+  %626 = add <8 x i32> %616, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %627 = bitcast <8 x i32> %626 to <4 x i64>
+  %628 = bitcast <8 x i32> %626 to <4 x i64>
+  %629 = and <4 x i64> %628, splat (i64 4294967295)
+  %630 = lshr <4 x i64> %627, splat (i64 32)
+  %631 = mul nuw <4 x i64> %629, %630
+  %632 = add <8 x i32> %619, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %633 = bitcast <8 x i32> %632 to <4 x i64>
+  %634 = bitcast <8 x i32> %632 to <4 x i64>
+  %635 = and <4 x i64> %634, splat (i64 4294967295)
+  %636 = lshr <4 x i64> %633, splat (i64 32)
+  %637 = mul nuw <4 x i64> %635, %636
+  %638 = add <4 x i64> %631, %625
+  %639 = add <4 x i64> %638, %637
+  %640 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %639)
+  %641 = xor i64 %640, -7046029254386353131
+  %642 = zext i64 %641 to i128
+  %643 = mul nuw i128 %642, 15485907386658061715
+  %644 = lshr i128 %643, 64
+  %645 = xor i128 %644, %643
+  %646 = trunc i128 %645 to i64
+  %647 = or i64 %646, 4294967296
+  %648 = add i64 %609, %444
+  %649 = inttoptr i64 %648 to ptr
+  store i64 %647, ptr %649, align 8
+  %650 = icmp eq i64 %608, %432
+  br i1 %650, label %604, label %606
+651:
+  %652 = phi i64 [ 0, %458 ], [ %653, %657 ]
+  %653 = add nuw nsw i64 %652, 1
+  %654 = shl i64 %652, 3
+  %655 = mul nsw i64 %654, %435
+  %656 = add nsw i64 %655, %132
+  br i1 %447, label %481, label %562
+657:
+  %658 = phi i64 [ %561, %524 ], [ %579, %570 ]
+  %659 = or i64 %658, 4294967296
+  %660 = add i64 %654, %444
+  %661 = inttoptr i64 %660 to ptr
+  store i64 %659, ptr %661, align 8
+  %662 = icmp eq i64 %653, %432
+  br i1 %662, label %604, label %651
+663:
+  %664 = phi i64 [ 0, %604 ], [ %665, %663 ]
+  %665 = add nuw nsw i64 %664, 1
+  %666 = shl i64 %664, 3
+  %667 = add i64 %666, %444
+  %668 = inttoptr i64 %667 to ptr
+  %669 = load i64, ptr %668, align 8
+  %670 = lshr i64 %669, %605
+  %671 = shl nsw i64 %670, 6
+  %672 = add nsw i64 %671, %445
+  %673 = inttoptr i64 %672 to ptr
+  tail call void @llvm.prefetch.p0(ptr %673, i32 0, i32 3, i32 1)
+  %674 = icmp eq i64 %665, %432
+  br i1 %674, label %1700, label %663
+675:
+  %676 = load i64, ptr %31, align 8
+  %677 = icmp eq i64 %129, %676
+  br i1 %677, label %682, label %678
+678:
+  %679 = load i64, ptr %24, align 8
+  %680 = icmp eq i64 %679, 0
+  %681 = select i1 %680, i64 %434, i64 %49
+  br label %682
+682:
+  %683 = phi i64 [ %49, %675 ], [ %681, %678 ]
+  %684 = load i64, ptr %32, align 8
+  %685 = load i64, ptr %33, align 8
+  %686 = load i64, ptr %34, align 8
+  %687 = load i64, ptr %26, align 8
+  switch i64 %435, label %1363 [
+    i64 1, label %688
+    i64 2, label %811
+    i64 3, label %974
+    i64 4, label %1163
   ]
-686:
-  %687 = load i64, ptr %19, align 8
-  %688 = load i64, ptr %35, align 8
-  %689 = load i64, ptr %36, align 8
-  %690 = sub i64 %432, %681
-  %691 = icmp slt i64 %690, 1
-  br i1 %691, label %692, label %739
-692:
-  %693 = icmp sgt i64 %430, 0
-  br i1 %693, label %755, label %1698
+688:
+  %689 = load i64, ptr %19, align 8
+  %690 = load i64, ptr %35, align 8
+  %691 = load i64, ptr %36, align 8
+  %692 = sub i64 %434, %683
+  %693 = icmp slt i64 %692, 1
+  br i1 %693, label %694, label %741
 694:
-  %695 = phi i64 [ %780, %697 ], [ %780, %779 ], [ %737, %699 ]
-  %696 = icmp samesign ugt i64 %781, 1
-  br i1 %696, label %779, label %1698
-697:
-  %698 = icmp eq i64 %807, 0
-  br i1 %698, label %694, label %699
+  %695 = icmp sgt i64 %432, 0
+  br i1 %695, label %757, label %1700
+696:
+  %697 = phi i64 [ %782, %699 ], [ %782, %781 ], [ %739, %701 ]
+  %698 = icmp samesign ugt i64 %783, 1
+  br i1 %698, label %781, label %1700
 699:
-  %700 = phi i64 [ %705, %699 ], [ %807, %697 ]
-  %701 = phi i64 [ %737, %699 ], [ %780, %697 ]
-  %702 = tail call i64 @llvm.cttz.i64(i64 %700, i1 true)
-  %703 = add nsw i64 %702, %782
-  %704 = add nsw i64 %700, -1
-  %705 = and i64 %704, %700
-  %706 = shl nsw i64 %703, 3
-  %707 = add nsw i64 %706, %130
-  %708 = inttoptr i64 %707 to ptr
-  %709 = load i64, ptr %708, align 8
-  %710 = xor i64 %709, -7046029254386353131
-  %711 = lshr i64 %710, 32
-  %712 = xor i64 %711, %710
-  %713 = mul i64 %712, -2960836687051489901
-  %714 = lshr i64 %713, 32
-  %715 = xor i64 %714, %713
-  %716 = mul i64 %715, -2960836687051489901
-  %717 = lshr i64 %716, 32
-  %718 = xor i64 %717, %716
-  %719 = or i64 %718, 4294967296
-  %720 = shl i64 %701, 3
-  %721 = add i64 %720, %682
-  %722 = inttoptr i64 %721 to ptr
-  store i64 %719, ptr %722, align 8
-  %723 = lshr i64 %719, %778
-  %724 = shl nsw i64 %723, 6
-  %725 = add nsw i64 %724, %688
-  %726 = inttoptr i64 %725 to ptr
-  tail call void @llvm.prefetch.p0(ptr %726, i32 0, i32 3, i32 1)
-  %727 = add nsw i64 %720, %130
-  %728 = load i64, ptr %708, align 8
-  %729 = inttoptr i64 %727 to ptr
-  store i64 %728, ptr %729, align 8
-  %730 = shl i64 %703, 2
-  %731 = add i64 %730, %131
-  %732 = inttoptr i64 %731 to ptr
-  %733 = load i32, ptr %732, align 4
-  %734 = shl i64 %701, 2
-  %735 = add i64 %734, %131
-  %736 = inttoptr i64 %735 to ptr
-  store i32 %733, ptr %736, align 4
-  %737 = add nsw i64 %701, 1
-  %738 = icmp eq i64 %705, 0
-  br i1 %738, label %694, label %699
-739:
-  %740 = phi i64 [ %742, %739 ], [ %690, %686 ]
-  %741 = phi i64 [ %743, %739 ], [ %681, %686 ]
-  %742 = add nsw i64 %740, -1
-  %743 = add i64 %741, 1
-  %744 = shl nsw i64 %741, 3
-  %745 = add nsw i64 %744, %687
-  %746 = inttoptr i64 %745 to ptr
-  %747 = load i64, ptr %746, align 8
-  %748 = mul i64 %747, -2960836687051489901
-  %749 = lshr i64 %748, 49
-  %750 = and i64 %749, %685
-  %751 = shl nuw nsw i64 %750, 3
-  %752 = add nsw i64 %751, %684
-  %753 = inttoptr i64 %752 to ptr
-  store i64 %747, ptr %753, align 8
-  %754 = icmp samesign ugt i64 %740, 1
-  br i1 %754, label %739, label %692
-755:
-  %756 = phi i64 [ %757, %755 ], [ 0, %692 ]
-  %757 = add nuw nsw i64 %756, 1
-  %758 = shl i64 %756, 3
-  %759 = add nsw i64 %758, %130
-  %760 = inttoptr i64 %759 to ptr
-  %761 = load i64, ptr %760, align 8
-  %762 = mul i64 %761, -2960836687051489901
-  %763 = lshr i64 %762, 49
-  %764 = and i64 %763, %685
-  %765 = shl nuw nsw i64 %764, 3
-  %766 = add nsw i64 %765, %684
-  %767 = add i64 %758, %683
-  %768 = inttoptr i64 %767 to ptr
-  store i64 %766, ptr %768, align 8
-  %769 = icmp eq i64 %430, %757
-  br i1 %769, label %770, label %755
-770:
-  %771 = urem i64 %430, 60
-  %772 = icmp ne i64 %771, 0
-  %773 = udiv i64 %430, 60
-  %774 = zext i1 %772 to i64
-  %775 = add nuw nsw i64 %773, %774
-  %776 = icmp eq i64 %775, 0
-  br i1 %776, label %1698, label %777
-777:
-  %778 = sub nsw i64 64, %689
-  br label %779
+  %700 = icmp eq i64 %809, 0
+  br i1 %700, label %696, label %701
+701:
+  %702 = phi i64 [ %707, %701 ], [ %809, %699 ]
+  %703 = phi i64 [ %739, %701 ], [ %782, %699 ]
+  %704 = tail call i64 @llvm.cttz.i64(i64 %702, i1 true)
+  %705 = add nsw i64 %704, %784
+  %706 = add nsw i64 %702, -1
+  %707 = and i64 %706, %702
+  %708 = shl nsw i64 %705, 3
+  %709 = add nsw i64 %708, %132
+  %710 = inttoptr i64 %709 to ptr
+  %711 = load i64, ptr %710, align 8
+  %712 = xor i64 %711, -7046029254386353131
+  %713 = lshr i64 %712, 32
+  %714 = xor i64 %713, %712
+  %715 = mul i64 %714, -2960836687051489901
+  %716 = lshr i64 %715, 32
+  %717 = xor i64 %716, %715
+  %718 = mul i64 %717, -2960836687051489901
+  %719 = lshr i64 %718, 32
+  %720 = xor i64 %719, %718
+  %721 = or i64 %720, 4294967296
+  %722 = shl i64 %703, 3
+  %723 = add i64 %722, %684
+  %724 = inttoptr i64 %723 to ptr
+  store i64 %721, ptr %724, align 8
+  %725 = lshr i64 %721, %780
+  %726 = shl nsw i64 %725, 6
+  %727 = add nsw i64 %726, %690
+  %728 = inttoptr i64 %727 to ptr
+  tail call void @llvm.prefetch.p0(ptr %728, i32 0, i32 3, i32 1)
+  %729 = add nsw i64 %722, %132
+  %730 = load i64, ptr %710, align 8
+  %731 = inttoptr i64 %729 to ptr
+  store i64 %730, ptr %731, align 8
+  %732 = shl i64 %705, 2
+  %733 = add i64 %732, %133
+  %734 = inttoptr i64 %733 to ptr
+  %735 = load i32, ptr %734, align 4
+  %736 = shl i64 %703, 2
+  %737 = add i64 %736, %133
+  %738 = inttoptr i64 %737 to ptr
+  store i32 %735, ptr %738, align 4
+  %739 = add nsw i64 %703, 1
+  %740 = icmp eq i64 %707, 0
+  br i1 %740, label %696, label %701
+741:
+  %742 = phi i64 [ %744, %741 ], [ %692, %688 ]
+  %743 = phi i64 [ %745, %741 ], [ %683, %688 ]
+  %744 = add nsw i64 %742, -1
+  %745 = add i64 %743, 1
+  %746 = shl nsw i64 %743, 3
+  %747 = add nsw i64 %746, %689
+  %748 = inttoptr i64 %747 to ptr
+  %749 = load i64, ptr %748, align 8
+  %750 = mul i64 %749, -2960836687051489901
+  %751 = lshr i64 %750, 49
+  %752 = and i64 %751, %687
+  %753 = shl nuw nsw i64 %752, 3
+  %754 = add nsw i64 %753, %686
+  %755 = inttoptr i64 %754 to ptr
+  store i64 %749, ptr %755, align 8
+  %756 = icmp samesign ugt i64 %742, 1
+  br i1 %756, label %741, label %694
+757:
+  %758 = phi i64 [ %759, %757 ], [ 0, %694 ]
+  %759 = add nuw nsw i64 %758, 1
+  %760 = shl i64 %758, 3
+  %761 = add nsw i64 %760, %132
+  %762 = inttoptr i64 %761 to ptr
+  %763 = load i64, ptr %762, align 8
+  %764 = mul i64 %763, -2960836687051489901
+  %765 = lshr i64 %764, 49
+  %766 = and i64 %765, %687
+  %767 = shl nuw nsw i64 %766, 3
+  %768 = add nsw i64 %767, %686
+  %769 = add i64 %760, %685
+  %770 = inttoptr i64 %769 to ptr
+  store i64 %768, ptr %770, align 8
+  %771 = icmp eq i64 %432, %759
+  br i1 %771, label %772, label %757
+772:
+  %773 = urem i64 %432, 60
+  %774 = icmp ne i64 %773, 0
+  %775 = udiv i64 %432, 60
+  %776 = zext i1 %774 to i64
+  %777 = add nuw nsw i64 %775, %776
+  %778 = icmp eq i64 %777, 0
+  br i1 %778, label %1700, label %779
 779:
-  %780 = phi i64 [ 0, %777 ], [ %695, %694 ]
-  %781 = phi i64 [ %775, %777 ], [ %783, %694 ]
-  %782 = phi i64 [ 0, %777 ], [ %784, %694 ]
-  %783 = add nsw i64 %781, -1
-  %784 = add i64 %782, 60
-  %785 = tail call i64 @llvm.smin.i64(i64 %784, i64 %430)
-  %786 = sub i64 %785, %782
-  %787 = icmp slt i64 %786, 1
-  br i1 %787, label %694, label %788
-788:
-  %789 = phi i64 [ %807, %788 ], [ 0, %779 ]
-  %790 = phi i64 [ %792, %788 ], [ %786, %779 ]
-  %791 = phi i64 [ %793, %788 ], [ %782, %779 ]
-  %792 = add nsw i64 %790, -1
-  %793 = add i64 %791, 1
-  %794 = shl i64 %791, 3
-  %795 = add i64 %794, %683
-  %796 = inttoptr i64 %795 to ptr
-  %797 = load i64, ptr %796, align 8
-  %798 = add nsw i64 %794, %130
-  %799 = inttoptr i64 %798 to ptr
-  %800 = load i64, ptr %799, align 8
-  %801 = inttoptr i64 %797 to ptr
+  %780 = sub nsw i64 64, %691
+  br label %781
+781:
+  %782 = phi i64 [ 0, %779 ], [ %697, %696 ]
+  %783 = phi i64 [ %777, %779 ], [ %785, %696 ]
+  %784 = phi i64 [ 0, %779 ], [ %786, %696 ]
+  %785 = add nsw i64 %783, -1
+  %786 = add i64 %784, 60
+  %787 = tail call i64 @llvm.smin.i64(i64 %786, i64 %432)
+  %788 = sub i64 %787, %784
+  %789 = icmp slt i64 %788, 1
+  br i1 %789, label %696, label %790
+790:
+  %791 = phi i64 [ %809, %790 ], [ 0, %781 ]
+  %792 = phi i64 [ %794, %790 ], [ %788, %781 ]
+  %793 = phi i64 [ %795, %790 ], [ %784, %781 ]
+  %794 = add nsw i64 %792, -1
+  %795 = add i64 %793, 1
+  %796 = shl i64 %793, 3
+  %797 = add i64 %796, %685
+  %798 = inttoptr i64 %797 to ptr
+  %799 = load i64, ptr %798, align 8
+  %800 = add nsw i64 %796, %132
+  %801 = inttoptr i64 %800 to ptr
   %802 = load i64, ptr %801, align 8
-  %803 = icmp ne i64 %800, %802
-  %804 = zext i1 %803 to i64
-  store i64 %800, ptr %801, align 8
-  %805 = sub nsw i64 %791, %782
-  %806 = shl nuw i64 %804, %805
-  %807 = or i64 %806, %789
-  %808 = icmp samesign ugt i64 %790, 1
-  br i1 %808, label %788, label %697
-809:
-  %810 = load i64, ptr %19, align 8
-  %811 = load i64, ptr %35, align 8
-  %812 = load i64, ptr %36, align 8
-  %813 = sub i64 %432, %681
-  %814 = icmp slt i64 %813, 1
-  br i1 %814, label %815, label %873
-815:
-  %816 = icmp sgt i64 %430, 0
-  br i1 %816, label %902, label %1698
+  %803 = inttoptr i64 %799 to ptr
+  %804 = load i64, ptr %803, align 8
+  %805 = icmp ne i64 %802, %804
+  %806 = zext i1 %805 to i64
+  store i64 %802, ptr %803, align 8
+  %807 = sub nsw i64 %793, %784
+  %808 = shl nuw i64 %806, %807
+  %809 = or i64 %808, %791
+  %810 = icmp samesign ugt i64 %792, 1
+  br i1 %810, label %790, label %699
+811:
+  %812 = load i64, ptr %19, align 8
+  %813 = load i64, ptr %35, align 8
+  %814 = load i64, ptr %36, align 8
+  %815 = sub i64 %434, %683
+  %816 = icmp slt i64 %815, 1
+  br i1 %816, label %817, label %875
 817:
-  %818 = phi i64 [ %940, %820 ], [ %940, %939 ], [ %871, %822 ]
-  %819 = icmp samesign ugt i64 %941, 1
-  br i1 %819, label %939, label %1698
-820:
-  %821 = icmp eq i64 %970, 0
-  br i1 %821, label %817, label %822
+  %818 = icmp sgt i64 %432, 0
+  br i1 %818, label %904, label %1700
+819:
+  %820 = phi i64 [ %942, %822 ], [ %942, %941 ], [ %873, %824 ]
+  %821 = icmp samesign ugt i64 %943, 1
+  br i1 %821, label %941, label %1700
 822:
-  %823 = phi i64 [ %843, %822 ], [ %970, %820 ]
-  %824 = phi i64 [ %871, %822 ], [ %940, %820 ]
-  %825 = tail call i64 @llvm.cttz.i64(i64 %823, i1 true)
-  %826 = add nsw i64 %825, %942
-  %827 = shl nsw i64 %826, 4
-  %828 = add nsw i64 %827, %130
-  %829 = add i64 %828, 8
-  %830 = inttoptr i64 %828 to ptr
-  %831 = load i64, ptr %830, align 8
-  %832 = xor i64 %831, -2960836687051489901
-  %833 = inttoptr i64 %829 to ptr
-  %834 = load i64, ptr %833, align 8
-  %835 = xor i64 %834, -7046029254386353131
-  %836 = zext i64 %832 to i128
-  %837 = zext i64 %835 to i128
-  %838 = mul nuw i128 %837, %836
-  %839 = lshr i128 %838, 64
-  %840 = xor i128 %839, %838
-  %841 = trunc i128 %840 to i64
-  %842 = add nsw i64 %823, -1
-  %843 = and i64 %842, %823
-  %844 = lshr i64 %841, 32
-  %845 = xor i64 %844, %841
-  %846 = mul i64 %845, -2960836687051489901
-  %847 = lshr i64 %846, 32
-  %848 = xor i64 %847, %846
-  %849 = mul i64 %848, -2960836687051489901
-  %850 = lshr i64 %849, 32
-  %851 = xor i64 %850, %849
-  %852 = or i64 %851, 4294967296
-  %853 = shl i64 %824, 3
-  %854 = add i64 %853, %682
-  %855 = inttoptr i64 %854 to ptr
-  store i64 %852, ptr %855, align 8
-  %856 = lshr i64 %852, %938
-  %857 = shl nsw i64 %856, 6
-  %858 = add nsw i64 %857, %811
-  %859 = inttoptr i64 %858 to ptr
-  tail call void @llvm.prefetch.p0(ptr %859, i32 0, i32 3, i32 1)
-  %860 = shl nsw i64 %824, 4
-  %861 = add nsw i64 %860, %130
-  %862 = load <2 x i64>, ptr %830, align 8
-  %863 = inttoptr i64 %861 to ptr
-  store <2 x i64> %862, ptr %863, align 8
-  %864 = shl i64 %826, 2
-  %865 = add i64 %864, %131
-  %866 = inttoptr i64 %865 to ptr
-  %867 = load i32, ptr %866, align 4
-  %868 = shl i64 %824, 2
-  %869 = add i64 %868, %131
-  %870 = inttoptr i64 %869 to ptr
-  store i32 %867, ptr %870, align 4
-  %871 = add nsw i64 %824, 1
-  %872 = icmp eq i64 %843, 0
-  br i1 %872, label %817, label %822
-873:
-  %874 = phi i64 [ %892, %873 ], [ %813, %809 ]
-  %875 = phi i64 [ %893, %873 ], [ %681, %809 ]
-  %876 = shl nsw i64 %875, 4
-  %877 = add nsw i64 %876, %810
-  %878 = add i64 %877, 8
-  %879 = inttoptr i64 %877 to ptr
-  %880 = load i64, ptr %879, align 8
-  %881 = xor i64 %880, -2960836687051489901
-  %882 = inttoptr i64 %878 to ptr
-  %883 = load i64, ptr %882, align 8
-  %884 = xor i64 %883, -7046029254386353131
-  %885 = zext i64 %881 to i128
-  %886 = zext i64 %884 to i128
-  %887 = mul nuw i128 %886, %885
-  %888 = lshr i128 %887, 64
-  %889 = xor i128 %888, %887
-  %890 = trunc i128 %889 to i64
-  %891 = xor i64 %890, -7046029254386353131
-  %892 = add nsw i64 %874, -1
-  %893 = add i64 %875, 1
-  %894 = mul i64 %891, -2960836687051489901
-  %895 = lshr i64 %894, 49
-  %896 = and i64 %895, %685
-  %897 = shl nuw nsw i64 %896, 4
-  %898 = add nsw i64 %897, %684
-  %899 = load <2 x i64>, ptr %879, align 8
-  %900 = inttoptr i64 %898 to ptr
-  store <2 x i64> %899, ptr %900, align 8
-  %901 = icmp samesign ugt i64 %874, 1
-  br i1 %901, label %873, label %815
-902:
-  %903 = phi i64 [ %920, %902 ], [ 0, %815 ]
-  %904 = shl nsw i64 %903, 4
-  %905 = add nsw i64 %904, %130
-  %906 = add i64 %905, 8
-  %907 = inttoptr i64 %905 to ptr
-  %908 = load i64, ptr %907, align 8
-  %909 = xor i64 %908, -2960836687051489901
-  %910 = inttoptr i64 %906 to ptr
-  %911 = load i64, ptr %910, align 8
-  %912 = xor i64 %911, -7046029254386353131
-  %913 = zext i64 %909 to i128
-  %914 = zext i64 %912 to i128
-  %915 = mul nuw i128 %914, %913
-  %916 = lshr i128 %915, 64
-  %917 = xor i128 %916, %915
-  %918 = trunc i128 %917 to i64
-  %919 = xor i64 %918, -7046029254386353131
-  %920 = add nuw nsw i64 %903, 1
-  %921 = mul i64 %919, -2960836687051489901
-  %922 = lshr i64 %921, 49
-  %923 = and i64 %922, %685
-  %924 = shl nuw nsw i64 %923, 4
-  %925 = add nsw i64 %924, %684
-  %926 = shl i64 %903, 3
-  %927 = add i64 %926, %683
-  %928 = inttoptr i64 %927 to ptr
-  store i64 %925, ptr %928, align 8
-  %929 = icmp eq i64 %430, %920
-  br i1 %929, label %930, label %902
-930:
-  %931 = urem i64 %430, 60
-  %932 = icmp ne i64 %931, 0
-  %933 = udiv i64 %430, 60
-  %934 = zext i1 %932 to i64
-  %935 = add nuw nsw i64 %933, %934
-  %936 = icmp eq i64 %935, 0
-  br i1 %936, label %1698, label %937
-937:
-  %938 = sub nsw i64 64, %812
-  br label %939
+  %823 = icmp eq i64 %972, 0
+  br i1 %823, label %819, label %824
+824:
+  %825 = phi i64 [ %845, %824 ], [ %972, %822 ]
+  %826 = phi i64 [ %873, %824 ], [ %942, %822 ]
+  %827 = tail call i64 @llvm.cttz.i64(i64 %825, i1 true)
+  %828 = add nsw i64 %827, %944
+  %829 = shl nsw i64 %828, 4
+  %830 = add nsw i64 %829, %132
+  %831 = add i64 %830, 8
+  %832 = inttoptr i64 %830 to ptr
+  %833 = load i64, ptr %832, align 8
+  %834 = xor i64 %833, -2960836687051489901
+  %835 = inttoptr i64 %831 to ptr
+  %836 = load i64, ptr %835, align 8
+  %837 = xor i64 %836, -7046029254386353131
+  %838 = zext i64 %834 to i128
+  %839 = zext i64 %837 to i128
+  %840 = mul nuw i128 %839, %838
+  %841 = lshr i128 %840, 64
+  %842 = xor i128 %841, %840
+  %843 = trunc i128 %842 to i64
+  %844 = add nsw i64 %825, -1
+  %845 = and i64 %844, %825
+  %846 = lshr i64 %843, 32
+  %847 = xor i64 %846, %843
+  %848 = mul i64 %847, -2960836687051489901
+  %849 = lshr i64 %848, 32
+  %850 = xor i64 %849, %848
+  %851 = mul i64 %850, -2960836687051489901
+  %852 = lshr i64 %851, 32
+  %853 = xor i64 %852, %851
+  %854 = or i64 %853, 4294967296
+  %855 = shl i64 %826, 3
+  %856 = add i64 %855, %684
+  %857 = inttoptr i64 %856 to ptr
+  store i64 %854, ptr %857, align 8
+  %858 = lshr i64 %854, %940
+  %859 = shl nsw i64 %858, 6
+  %860 = add nsw i64 %859, %813
+  %861 = inttoptr i64 %860 to ptr
+  tail call void @llvm.prefetch.p0(ptr %861, i32 0, i32 3, i32 1)
+  %862 = shl nsw i64 %826, 4
+  %863 = add nsw i64 %862, %132
+  %864 = load <2 x i64>, ptr %832, align 8
+  %865 = inttoptr i64 %863 to ptr
+  store <2 x i64> %864, ptr %865, align 8
+  %866 = shl i64 %828, 2
+  %867 = add i64 %866, %133
+  %868 = inttoptr i64 %867 to ptr
+  %869 = load i32, ptr %868, align 4
+  %870 = shl i64 %826, 2
+  %871 = add i64 %870, %133
+  %872 = inttoptr i64 %871 to ptr
+  store i32 %869, ptr %872, align 4
+  %873 = add nsw i64 %826, 1
+  %874 = icmp eq i64 %845, 0
+  br i1 %874, label %819, label %824
+875:
+  %876 = phi i64 [ %894, %875 ], [ %815, %811 ]
+  %877 = phi i64 [ %895, %875 ], [ %683, %811 ]
+  %878 = shl nsw i64 %877, 4
+  %879 = add nsw i64 %878, %812
+  %880 = add i64 %879, 8
+  %881 = inttoptr i64 %879 to ptr
+  %882 = load i64, ptr %881, align 8
+  %883 = xor i64 %882, -2960836687051489901
+  %884 = inttoptr i64 %880 to ptr
+  %885 = load i64, ptr %884, align 8
+  %886 = xor i64 %885, -7046029254386353131
+  %887 = zext i64 %883 to i128
+  %888 = zext i64 %886 to i128
+  %889 = mul nuw i128 %888, %887
+  %890 = lshr i128 %889, 64
+  %891 = xor i128 %890, %889
+  %892 = trunc i128 %891 to i64
+  %893 = xor i64 %892, -7046029254386353131
+  %894 = add nsw i64 %876, -1
+  %895 = add i64 %877, 1
+  %896 = mul i64 %893, -2960836687051489901
+  %897 = lshr i64 %896, 49
+  %898 = and i64 %897, %687
+  %899 = shl nuw nsw i64 %898, 4
+  %900 = add nsw i64 %899, %686
+  %901 = load <2 x i64>, ptr %881, align 8
+  %902 = inttoptr i64 %900 to ptr
+  store <2 x i64> %901, ptr %902, align 8
+  %903 = icmp samesign ugt i64 %876, 1
+  br i1 %903, label %875, label %817
+904:
+  %905 = phi i64 [ %922, %904 ], [ 0, %817 ]
+  %906 = shl nsw i64 %905, 4
+  %907 = add nsw i64 %906, %132
+  %908 = add i64 %907, 8
+  %909 = inttoptr i64 %907 to ptr
+  %910 = load i64, ptr %909, align 8
+  %911 = xor i64 %910, -2960836687051489901
+  %912 = inttoptr i64 %908 to ptr
+  %913 = load i64, ptr %912, align 8
+  %914 = xor i64 %913, -7046029254386353131
+  %915 = zext i64 %911 to i128
+  %916 = zext i64 %914 to i128
+  %917 = mul nuw i128 %916, %915
+  %918 = lshr i128 %917, 64
+  %919 = xor i128 %918, %917
+  %920 = trunc i128 %919 to i64
+  %921 = xor i64 %920, -7046029254386353131
+  %922 = add nuw nsw i64 %905, 1
+  %923 = mul i64 %921, -2960836687051489901
+  %924 = lshr i64 %923, 49
+  %925 = and i64 %924, %687
+  %926 = shl nuw nsw i64 %925, 4
+  %927 = add nsw i64 %926, %686
+  %928 = shl i64 %905, 3
+  %929 = add i64 %928, %685
+  %930 = inttoptr i64 %929 to ptr
+  store i64 %927, ptr %930, align 8
+  %931 = icmp eq i64 %432, %922
+  br i1 %931, label %932, label %904
+932:
+  %933 = urem i64 %432, 60
+  %934 = icmp ne i64 %933, 0
+  %935 = udiv i64 %432, 60
+  %936 = zext i1 %934 to i64
+  %937 = add nuw nsw i64 %935, %936
+  %938 = icmp eq i64 %937, 0
+  br i1 %938, label %1700, label %939
 939:
-  %940 = phi i64 [ 0, %937 ], [ %818, %817 ]
-  %941 = phi i64 [ %935, %937 ], [ %943, %817 ]
-  %942 = phi i64 [ 0, %937 ], [ %944, %817 ]
-  %943 = add nsw i64 %941, -1
-  %944 = add i64 %942, 60
-  %945 = tail call i64 @llvm.smin.i64(i64 %944, i64 %430)
-  %946 = sub i64 %945, %942
-  %947 = icmp slt i64 %946, 1
-  br i1 %947, label %817, label %948
-948:
-  %949 = phi i64 [ %970, %948 ], [ 0, %939 ]
-  %950 = phi i64 [ %952, %948 ], [ %946, %939 ]
-  %951 = phi i64 [ %953, %948 ], [ %942, %939 ]
-  %952 = add nsw i64 %950, -1
-  %953 = add i64 %951, 1
-  %954 = shl i64 %951, 3
-  %955 = add i64 %954, %683
-  %956 = inttoptr i64 %955 to ptr
-  %957 = load i64, ptr %956, align 8
-  %958 = shl nsw i64 %951, 4
-  %959 = add nsw i64 %958, %130
-  %960 = inttoptr i64 %959 to ptr
-  %961 = load <2 x i64>, ptr %960, align 8
-  %962 = inttoptr i64 %957 to ptr
+  %940 = sub nsw i64 64, %814
+  br label %941
+941:
+  %942 = phi i64 [ 0, %939 ], [ %820, %819 ]
+  %943 = phi i64 [ %937, %939 ], [ %945, %819 ]
+  %944 = phi i64 [ 0, %939 ], [ %946, %819 ]
+  %945 = add nsw i64 %943, -1
+  %946 = add i64 %944, 60
+  %947 = tail call i64 @llvm.smin.i64(i64 %946, i64 %432)
+  %948 = sub i64 %947, %944
+  %949 = icmp slt i64 %948, 1
+  br i1 %949, label %819, label %950
+950:
+  %951 = phi i64 [ %972, %950 ], [ 0, %941 ]
+  %952 = phi i64 [ %954, %950 ], [ %948, %941 ]
+  %953 = phi i64 [ %955, %950 ], [ %944, %941 ]
+  %954 = add nsw i64 %952, -1
+  %955 = add i64 %953, 1
+  %956 = shl i64 %953, 3
+  %957 = add i64 %956, %685
+  %958 = inttoptr i64 %957 to ptr
+  %959 = load i64, ptr %958, align 8
+  %960 = shl nsw i64 %953, 4
+  %961 = add nsw i64 %960, %132
+  %962 = inttoptr i64 %961 to ptr
   %963 = load <2 x i64>, ptr %962, align 8
-  %964 = icmp ne <2 x i64> %961, %963
-  %965 = bitcast <2 x i1> %964 to i2
-  %966 = icmp ne i2 %965, 0
-  %967 = zext i1 %966 to i64
-  store <2 x i64> %961, ptr %962, align 8
-  %968 = sub nsw i64 %951, %942
-  %969 = shl nuw i64 %967, %968
-  %970 = or i64 %969, %949
-  %971 = icmp samesign ugt i64 %950, 1
-  br i1 %971, label %948, label %820
-972:
-  %973 = load i64, ptr %19, align 8
-  %974 = load i64, ptr %35, align 8
-  %975 = load i64, ptr %36, align 8
-  %976 = sub i64 %432, %681
-  %977 = icmp slt i64 %976, 1
-  br i1 %977, label %978, label %1043
-978:
-  %979 = icmp sgt i64 %430, 0
-  br i1 %979, label %1078, label %1698
+  %964 = inttoptr i64 %959 to ptr
+  %965 = load <2 x i64>, ptr %964, align 8
+  %966 = icmp ne <2 x i64> %963, %965
+  %967 = bitcast <2 x i1> %966 to i2
+  %968 = icmp ne i2 %967, 0
+  %969 = zext i1 %968 to i64
+  store <2 x i64> %963, ptr %964, align 8
+  %970 = sub nsw i64 %953, %944
+  %971 = shl nuw i64 %969, %970
+  %972 = or i64 %971, %951
+  %973 = icmp samesign ugt i64 %952, 1
+  br i1 %973, label %950, label %822
+974:
+  %975 = load i64, ptr %19, align 8
+  %976 = load i64, ptr %35, align 8
+  %977 = load i64, ptr %36, align 8
+  %978 = sub i64 %434, %683
+  %979 = icmp slt i64 %978, 1
+  br i1 %979, label %980, label %1045
 980:
-  %981 = phi i64 [ %1119, %983 ], [ %1119, %1118 ], [ %1041, %985 ]
-  %982 = icmp samesign ugt i64 %1120, 1
-  br i1 %982, label %1118, label %1698
-983:
-  %984 = icmp eq i64 %1159, 0
-  br i1 %984, label %980, label %985
+  %981 = icmp sgt i64 %432, 0
+  br i1 %981, label %1080, label %1700
+982:
+  %983 = phi i64 [ %1121, %985 ], [ %1121, %1120 ], [ %1043, %987 ]
+  %984 = icmp samesign ugt i64 %1122, 1
+  br i1 %984, label %1120, label %1700
 985:
-  %986 = phi i64 [ %1006, %985 ], [ %1159, %983 ]
-  %987 = phi i64 [ %1041, %985 ], [ %1119, %983 ]
-  %988 = tail call i64 @llvm.cttz.i64(i64 %986, i1 true)
-  %989 = add nsw i64 %988, %1121
-  %990 = mul nsw i64 %989, 24
-  %991 = add nsw i64 %990, %130
-  %992 = add i64 %991, 8
-  %993 = inttoptr i64 %991 to ptr
-  %994 = load i64, ptr %993, align 8
-  %995 = xor i64 %994, -2960836687051489901
-  %996 = inttoptr i64 %992 to ptr
-  %997 = load i64, ptr %996, align 8
-  %998 = xor i64 %997, -7046029254386353131
-  %999 = zext i64 %995 to i128
-  %1000 = zext i64 %998 to i128
-  %1001 = mul nuw i128 %1000, %999
-  %1002 = lshr i128 %1001, 64
-  %1003 = xor i128 %1002, %1001
-  %1004 = trunc i128 %1003 to i64
-  %1005 = add nsw i64 %986, -1
-  %1006 = and i64 %1005, %986
-  %1007 = add i64 %991, 16
-  %1008 = inttoptr i64 %1007 to ptr
-  %1009 = load i64, ptr %1008, align 8
-  %1010 = xor i64 %1009, %1004
-  %1011 = lshr i64 %1010, 32
-  %1012 = xor i64 %1011, %1010
-  %1013 = mul i64 %1012, -2960836687051489901
-  %1014 = lshr i64 %1013, 32
-  %1015 = xor i64 %1014, %1013
-  %1016 = mul i64 %1015, -2960836687051489901
-  %1017 = lshr i64 %1016, 32
-  %1018 = xor i64 %1017, %1016
-  %1019 = or i64 %1018, 4294967296
-  %1020 = shl i64 %987, 3
-  %1021 = add i64 %1020, %682
-  %1022 = inttoptr i64 %1021 to ptr
-  store i64 %1019, ptr %1022, align 8
-  %1023 = lshr i64 %1019, %1117
-  %1024 = shl nsw i64 %1023, 6
-  %1025 = add nsw i64 %1024, %974
-  %1026 = inttoptr i64 %1025 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1026, i32 0, i32 3, i32 1)
-  %1027 = mul nsw i64 %987, 24
-  %1028 = add nsw i64 %1027, %130
-  %1029 = load <2 x i64>, ptr %993, align 8
-  %1030 = inttoptr i64 %1028 to ptr
-  store <2 x i64> %1029, ptr %1030, align 8
-  %1031 = load i64, ptr %1008, align 8
-  %1032 = add i64 %1028, 16
-  %1033 = inttoptr i64 %1032 to ptr
-  store i64 %1031, ptr %1033, align 8
-  %1034 = shl i64 %989, 2
-  %1035 = add i64 %1034, %131
-  %1036 = inttoptr i64 %1035 to ptr
-  %1037 = load i32, ptr %1036, align 4
-  %1038 = shl i64 %987, 2
-  %1039 = add i64 %1038, %131
-  %1040 = inttoptr i64 %1039 to ptr
-  store i32 %1037, ptr %1040, align 4
-  %1041 = add nsw i64 %987, 1
-  %1042 = icmp eq i64 %1006, 0
-  br i1 %1042, label %980, label %985
-1043:
-  %1044 = phi i64 [ %1065, %1043 ], [ %976, %972 ]
-  %1045 = phi i64 [ %1066, %1043 ], [ %681, %972 ]
-  %1046 = mul nsw i64 %1045, 24
-  %1047 = add nsw i64 %1046, %973
-  %1048 = add i64 %1047, 16
-  %1049 = inttoptr i64 %1048 to ptr
-  %1050 = load i64, ptr %1049, align 8
-  %1051 = add i64 %1047, 8
-  %1052 = inttoptr i64 %1047 to ptr
-  %1053 = load i64, ptr %1052, align 8
-  %1054 = xor i64 %1053, -2960836687051489901
-  %1055 = inttoptr i64 %1051 to ptr
-  %1056 = load i64, ptr %1055, align 8
-  %1057 = xor i64 %1056, -7046029254386353131
-  %1058 = zext i64 %1054 to i128
-  %1059 = zext i64 %1057 to i128
-  %1060 = mul nuw i128 %1059, %1058
-  %1061 = lshr i128 %1060, 64
-  %1062 = xor i128 %1061, %1060
-  %1063 = trunc i128 %1062 to i64
-  %1064 = xor i64 %1050, %1063
-  %1065 = add nsw i64 %1044, -1
-  %1066 = add i64 %1045, 1
-  %1067 = mul i64 %1064, -2960836687051489901
-  %1068 = lshr i64 %1067, 49
-  %1069 = and i64 %1068, %685
-  %1070 = mul nuw nsw i64 %1069, 24
-  %1071 = add nsw i64 %1070, %684
-  %1072 = load <2 x i64>, ptr %1052, align 8
-  %1073 = inttoptr i64 %1071 to ptr
-  store <2 x i64> %1072, ptr %1073, align 8
-  %1074 = load i64, ptr %1049, align 8
-  %1075 = add i64 %1071, 16
-  %1076 = inttoptr i64 %1075 to ptr
-  store i64 %1074, ptr %1076, align 8
-  %1077 = icmp samesign ugt i64 %1044, 1
-  br i1 %1077, label %1043, label %978
-1078:
-  %1079 = phi i64 [ %1099, %1078 ], [ 0, %978 ]
-  %1080 = mul nuw nsw i64 %1079, 24
-  %1081 = add nsw i64 %1080, %130
-  %1082 = add i64 %1081, 16
-  %1083 = inttoptr i64 %1082 to ptr
-  %1084 = load i64, ptr %1083, align 8
-  %1085 = add i64 %1081, 8
-  %1086 = inttoptr i64 %1081 to ptr
-  %1087 = load i64, ptr %1086, align 8
-  %1088 = xor i64 %1087, -2960836687051489901
-  %1089 = inttoptr i64 %1085 to ptr
-  %1090 = load i64, ptr %1089, align 8
-  %1091 = xor i64 %1090, -7046029254386353131
-  %1092 = zext i64 %1088 to i128
-  %1093 = zext i64 %1091 to i128
-  %1094 = mul nuw i128 %1093, %1092
-  %1095 = lshr i128 %1094, 64
-  %1096 = xor i128 %1095, %1094
-  %1097 = trunc i128 %1096 to i64
-  %1098 = xor i64 %1084, %1097
-  %1099 = add nuw nsw i64 %1079, 1
-  %1100 = mul i64 %1098, -2960836687051489901
-  %1101 = lshr i64 %1100, 49
-  %1102 = and i64 %1101, %685
-  %1103 = mul nuw nsw i64 %1102, 24
-  %1104 = add nsw i64 %1103, %684
-  %1105 = shl i64 %1079, 3
-  %1106 = add i64 %1105, %683
-  %1107 = inttoptr i64 %1106 to ptr
-  store i64 %1104, ptr %1107, align 8
-  %1108 = icmp eq i64 %430, %1099
-  br i1 %1108, label %1109, label %1078
-1109:
-  %1110 = urem i64 %430, 60
-  %1111 = icmp ne i64 %1110, 0
-  %1112 = udiv i64 %430, 60
-  %1113 = zext i1 %1111 to i64
-  %1114 = add nuw nsw i64 %1112, %1113
-  %1115 = icmp eq i64 %1114, 0
-  br i1 %1115, label %1698, label %1116
-1116:
-  %1117 = sub nsw i64 64, %975
-  br label %1118
+  %986 = icmp eq i64 %1161, 0
+  br i1 %986, label %982, label %987
+987:
+  %988 = phi i64 [ %1008, %987 ], [ %1161, %985 ]
+  %989 = phi i64 [ %1043, %987 ], [ %1121, %985 ]
+  %990 = tail call i64 @llvm.cttz.i64(i64 %988, i1 true)
+  %991 = add nsw i64 %990, %1123
+  %992 = mul nsw i64 %991, 24
+  %993 = add nsw i64 %992, %132
+  %994 = add i64 %993, 8
+  %995 = inttoptr i64 %993 to ptr
+  %996 = load i64, ptr %995, align 8
+  %997 = xor i64 %996, -2960836687051489901
+  %998 = inttoptr i64 %994 to ptr
+  %999 = load i64, ptr %998, align 8
+  %1000 = xor i64 %999, -7046029254386353131
+  %1001 = zext i64 %997 to i128
+  %1002 = zext i64 %1000 to i128
+  %1003 = mul nuw i128 %1002, %1001
+  %1004 = lshr i128 %1003, 64
+  %1005 = xor i128 %1004, %1003
+  %1006 = trunc i128 %1005 to i64
+  %1007 = add nsw i64 %988, -1
+  %1008 = and i64 %1007, %988
+  %1009 = add i64 %993, 16
+  %1010 = inttoptr i64 %1009 to ptr
+  %1011 = load i64, ptr %1010, align 8
+  %1012 = xor i64 %1011, %1006
+  %1013 = lshr i64 %1012, 32
+  %1014 = xor i64 %1013, %1012
+  %1015 = mul i64 %1014, -2960836687051489901
+  %1016 = lshr i64 %1015, 32
+  %1017 = xor i64 %1016, %1015
+  %1018 = mul i64 %1017, -2960836687051489901
+  %1019 = lshr i64 %1018, 32
+  %1020 = xor i64 %1019, %1018
+  %1021 = or i64 %1020, 4294967296
+  %1022 = shl i64 %989, 3
+  %1023 = add i64 %1022, %684
+  %1024 = inttoptr i64 %1023 to ptr
+  store i64 %1021, ptr %1024, align 8
+  %1025 = lshr i64 %1021, %1119
+  %1026 = shl nsw i64 %1025, 6
+  %1027 = add nsw i64 %1026, %976
+  %1028 = inttoptr i64 %1027 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1028, i32 0, i32 3, i32 1)
+  %1029 = mul nsw i64 %989, 24
+  %1030 = add nsw i64 %1029, %132
+  %1031 = load <2 x i64>, ptr %995, align 8
+  %1032 = inttoptr i64 %1030 to ptr
+  store <2 x i64> %1031, ptr %1032, align 8
+  %1033 = load i64, ptr %1010, align 8
+  %1034 = add i64 %1030, 16
+  %1035 = inttoptr i64 %1034 to ptr
+  store i64 %1033, ptr %1035, align 8
+  %1036 = shl i64 %991, 2
+  %1037 = add i64 %1036, %133
+  %1038 = inttoptr i64 %1037 to ptr
+  %1039 = load i32, ptr %1038, align 4
+  %1040 = shl i64 %989, 2
+  %1041 = add i64 %1040, %133
+  %1042 = inttoptr i64 %1041 to ptr
+  store i32 %1039, ptr %1042, align 4
+  %1043 = add nsw i64 %989, 1
+  %1044 = icmp eq i64 %1008, 0
+  br i1 %1044, label %982, label %987
+1045:
+  %1046 = phi i64 [ %1067, %1045 ], [ %978, %974 ]
+  %1047 = phi i64 [ %1068, %1045 ], [ %683, %974 ]
+  %1048 = mul nsw i64 %1047, 24
+  %1049 = add nsw i64 %1048, %975
+  %1050 = add i64 %1049, 16
+  %1051 = inttoptr i64 %1050 to ptr
+  %1052 = load i64, ptr %1051, align 8
+  %1053 = add i64 %1049, 8
+  %1054 = inttoptr i64 %1049 to ptr
+  %1055 = load i64, ptr %1054, align 8
+  %1056 = xor i64 %1055, -2960836687051489901
+  %1057 = inttoptr i64 %1053 to ptr
+  %1058 = load i64, ptr %1057, align 8
+  %1059 = xor i64 %1058, -7046029254386353131
+  %1060 = zext i64 %1056 to i128
+  %1061 = zext i64 %1059 to i128
+  %1062 = mul nuw i128 %1061, %1060
+  %1063 = lshr i128 %1062, 64
+  %1064 = xor i128 %1063, %1062
+  %1065 = trunc i128 %1064 to i64
+  %1066 = xor i64 %1052, %1065
+  %1067 = add nsw i64 %1046, -1
+  %1068 = add i64 %1047, 1
+  %1069 = mul i64 %1066, -2960836687051489901
+  %1070 = lshr i64 %1069, 49
+  %1071 = and i64 %1070, %687
+  %1072 = mul nuw nsw i64 %1071, 24
+  %1073 = add nsw i64 %1072, %686
+  %1074 = load <2 x i64>, ptr %1054, align 8
+  %1075 = inttoptr i64 %1073 to ptr
+  store <2 x i64> %1074, ptr %1075, align 8
+  %1076 = load i64, ptr %1051, align 8
+  %1077 = add i64 %1073, 16
+  %1078 = inttoptr i64 %1077 to ptr
+  store i64 %1076, ptr %1078, align 8
+  %1079 = icmp samesign ugt i64 %1046, 1
+  br i1 %1079, label %1045, label %980
+1080:
+  %1081 = phi i64 [ %1101, %1080 ], [ 0, %980 ]
+  %1082 = mul nuw nsw i64 %1081, 24
+  %1083 = add nsw i64 %1082, %132
+  %1084 = add i64 %1083, 16
+  %1085 = inttoptr i64 %1084 to ptr
+  %1086 = load i64, ptr %1085, align 8
+  %1087 = add i64 %1083, 8
+  %1088 = inttoptr i64 %1083 to ptr
+  %1089 = load i64, ptr %1088, align 8
+  %1090 = xor i64 %1089, -2960836687051489901
+  %1091 = inttoptr i64 %1087 to ptr
+  %1092 = load i64, ptr %1091, align 8
+  %1093 = xor i64 %1092, -7046029254386353131
+  %1094 = zext i64 %1090 to i128
+  %1095 = zext i64 %1093 to i128
+  %1096 = mul nuw i128 %1095, %1094
+  %1097 = lshr i128 %1096, 64
+  %1098 = xor i128 %1097, %1096
+  %1099 = trunc i128 %1098 to i64
+  %1100 = xor i64 %1086, %1099
+  %1101 = add nuw nsw i64 %1081, 1
+  %1102 = mul i64 %1100, -2960836687051489901
+  %1103 = lshr i64 %1102, 49
+  %1104 = and i64 %1103, %687
+  %1105 = mul nuw nsw i64 %1104, 24
+  %1106 = add nsw i64 %1105, %686
+  %1107 = shl i64 %1081, 3
+  %1108 = add i64 %1107, %685
+  %1109 = inttoptr i64 %1108 to ptr
+  store i64 %1106, ptr %1109, align 8
+  %1110 = icmp eq i64 %432, %1101
+  br i1 %1110, label %1111, label %1080
+1111:
+  %1112 = urem i64 %432, 60
+  %1113 = icmp ne i64 %1112, 0
+  %1114 = udiv i64 %432, 60
+  %1115 = zext i1 %1113 to i64
+  %1116 = add nuw nsw i64 %1114, %1115
+  %1117 = icmp eq i64 %1116, 0
+  br i1 %1117, label %1700, label %1118
 1118:
-  %1119 = phi i64 [ 0, %1116 ], [ %981, %980 ]
-  %1120 = phi i64 [ %1114, %1116 ], [ %1122, %980 ]
-  %1121 = phi i64 [ 0, %1116 ], [ %1123, %980 ]
-  %1122 = add nsw i64 %1120, -1
-  %1123 = add i64 %1121, 60
-  %1124 = tail call i64 @llvm.smin.i64(i64 %1123, i64 %430)
-  %1125 = sub i64 %1124, %1121
-  %1126 = icmp slt i64 %1125, 1
-  br i1 %1126, label %980, label %1127
-1127:
-  %1128 = phi i64 [ %1159, %1127 ], [ 0, %1118 ]
-  %1129 = phi i64 [ %1131, %1127 ], [ %1125, %1118 ]
-  %1130 = phi i64 [ %1132, %1127 ], [ %1121, %1118 ]
-  %1131 = add nsw i64 %1129, -1
-  %1132 = add i64 %1130, 1
-  %1133 = shl i64 %1130, 3
-  %1134 = add i64 %1133, %683
-  %1135 = inttoptr i64 %1134 to ptr
-  %1136 = load i64, ptr %1135, align 8
-  %1137 = mul nsw i64 %1130, 24
-  %1138 = add nsw i64 %1137, %130
-  %1139 = inttoptr i64 %1138 to ptr
-  %1140 = load <2 x i64>, ptr %1139, align 8
-  %1141 = inttoptr i64 %1136 to ptr
+  %1119 = sub nsw i64 64, %977
+  br label %1120
+1120:
+  %1121 = phi i64 [ 0, %1118 ], [ %983, %982 ]
+  %1122 = phi i64 [ %1116, %1118 ], [ %1124, %982 ]
+  %1123 = phi i64 [ 0, %1118 ], [ %1125, %982 ]
+  %1124 = add nsw i64 %1122, -1
+  %1125 = add i64 %1123, 60
+  %1126 = tail call i64 @llvm.smin.i64(i64 %1125, i64 %432)
+  %1127 = sub i64 %1126, %1123
+  %1128 = icmp slt i64 %1127, 1
+  br i1 %1128, label %982, label %1129
+1129:
+  %1130 = phi i64 [ %1161, %1129 ], [ 0, %1120 ]
+  %1131 = phi i64 [ %1133, %1129 ], [ %1127, %1120 ]
+  %1132 = phi i64 [ %1134, %1129 ], [ %1123, %1120 ]
+  %1133 = add nsw i64 %1131, -1
+  %1134 = add i64 %1132, 1
+  %1135 = shl i64 %1132, 3
+  %1136 = add i64 %1135, %685
+  %1137 = inttoptr i64 %1136 to ptr
+  %1138 = load i64, ptr %1137, align 8
+  %1139 = mul nsw i64 %1132, 24
+  %1140 = add nsw i64 %1139, %132
+  %1141 = inttoptr i64 %1140 to ptr
   %1142 = load <2 x i64>, ptr %1141, align 8
-  %1143 = icmp ne <2 x i64> %1140, %1142
-  %1144 = bitcast <2 x i1> %1143 to i2
-  %1145 = add i64 %1138, 16
-  %1146 = inttoptr i64 %1145 to ptr
-  %1147 = load i64, ptr %1146, align 8
-  %1148 = add i64 %1136, 16
-  %1149 = inttoptr i64 %1148 to ptr
-  %1150 = load i64, ptr %1149, align 8
-  %1151 = icmp ne i64 %1147, %1150
-  %1152 = zext i1 %1151 to i2
-  %1153 = or i2 %1152, %1144
-  %1154 = icmp ne i2 %1153, 0
-  %1155 = zext i1 %1154 to i64
-  store <2 x i64> %1140, ptr %1141, align 8
-  %1156 = load i64, ptr %1146, align 8
-  store i64 %1156, ptr %1149, align 8
-  %1157 = sub nsw i64 %1130, %1121
-  %1158 = shl nuw i64 %1155, %1157
-  %1159 = or i64 %1158, %1128
-  %1160 = icmp samesign ugt i64 %1129, 1
-  br i1 %1160, label %1127, label %983
-1161:
-  %1162 = load i64, ptr %19, align 8
-  %1163 = load i64, ptr %35, align 8
-  %1164 = load i64, ptr %36, align 8
-  %1165 = sub i64 %432, %681
-  %1166 = icmp slt i64 %1165, 1
-  br i1 %1166, label %1203, label %1315
-1167:
-  %1168 = add nsw i64 %1316, -1
-  %1169 = add i64 %1317, 1
-  %1170 = mul i64 %1201, -2960836687051489901
-  %1171 = lshr i64 %1170, 49
-  %1172 = and i64 %1171, %685
-  %1173 = shl nuw nsw i64 %1172, 5
-  %1174 = add nsw i64 %1173, %684
-  %1175 = inttoptr i64 %1319 to ptr
-  %1176 = load <4 x i64>, ptr %1175, align 8
-  %1177 = inttoptr i64 %1174 to ptr
-  store <4 x i64> %1176, ptr %1177, align 8
-  %1178 = icmp sgt i64 %1316, 1
-  br i1 %1178, label %1315, label %1203
-1179:
-  %1180 = phi i64 [ -7046029254386353131, %1315 ], [ %1201, %1179 ]
-  %1181 = phi i64 [ 2, %1315 ], [ %1183, %1179 ]
-  %1182 = phi i64 [ 0, %1315 ], [ %1184, %1179 ]
-  %1183 = add nsw i64 %1181, -1
-  %1184 = add nuw nsw i64 %1182, 2
-  %1185 = shl i64 %1182, 3
-  %1186 = add i64 %1185, %1319
-  %1187 = inttoptr i64 %1186 to ptr
-  %1188 = load i64, ptr %1187, align 8
-  %1189 = xor i64 %1188, -2960836687051489901
-  %1190 = add i64 %1320, %1185
-  %1191 = inttoptr i64 %1190 to ptr
-  %1192 = load i64, ptr %1191, align 8
-  %1193 = add nuw nsw i64 %1182, -7046029254386353131
-  %1194 = xor i64 %1192, %1193
-  %1195 = zext i64 %1189 to i128
-  %1196 = zext i64 %1194 to i128
-  %1197 = mul nuw i128 %1196, %1195
-  %1198 = lshr i128 %1197, 64
-  %1199 = xor i128 %1198, %1197
-  %1200 = trunc i128 %1199 to i64
-  %1201 = xor i64 %1180, %1200
-  %1202 = icmp samesign ugt i64 %1181, 1
-  br i1 %1202, label %1179, label %1167
-1203:
-  %1204 = icmp sgt i64 %430, 0
-  br i1 %1204, label %1321, label %1698
+  %1143 = inttoptr i64 %1138 to ptr
+  %1144 = load <2 x i64>, ptr %1143, align 8
+  %1145 = icmp ne <2 x i64> %1142, %1144
+  %1146 = bitcast <2 x i1> %1145 to i2
+  %1147 = add i64 %1140, 16
+  %1148 = inttoptr i64 %1147 to ptr
+  %1149 = load i64, ptr %1148, align 8
+  %1150 = add i64 %1138, 16
+  %1151 = inttoptr i64 %1150 to ptr
+  %1152 = load i64, ptr %1151, align 8
+  %1153 = icmp ne i64 %1149, %1152
+  %1154 = zext i1 %1153 to i2
+  %1155 = or i2 %1154, %1146
+  %1156 = icmp ne i2 %1155, 0
+  %1157 = zext i1 %1156 to i64
+  store <2 x i64> %1142, ptr %1143, align 8
+  %1158 = load i64, ptr %1148, align 8
+  store i64 %1158, ptr %1151, align 8
+  %1159 = sub nsw i64 %1132, %1123
+  %1160 = shl nuw i64 %1157, %1159
+  %1161 = or i64 %1160, %1130
+  %1162 = icmp samesign ugt i64 %1131, 1
+  br i1 %1162, label %1129, label %985
+1163:
+  %1164 = load i64, ptr %19, align 8
+  %1165 = load i64, ptr %35, align 8
+  %1166 = load i64, ptr %36, align 8
+  %1167 = sub i64 %434, %683
+  %1168 = icmp slt i64 %1167, 1
+  br i1 %1168, label %1205, label %1317
+1169:
+  %1170 = add nsw i64 %1318, -1
+  %1171 = add i64 %1319, 1
+  %1172 = mul i64 %1203, -2960836687051489901
+  %1173 = lshr i64 %1172, 49
+  %1174 = and i64 %1173, %687
+  %1175 = shl nuw nsw i64 %1174, 5
+  %1176 = add nsw i64 %1175, %686
+  %1177 = inttoptr i64 %1321 to ptr
+  %1178 = load <4 x i64>, ptr %1177, align 8
+  %1179 = inttoptr i64 %1176 to ptr
+  store <4 x i64> %1178, ptr %1179, align 8
+  %1180 = icmp sgt i64 %1318, 1
+  br i1 %1180, label %1317, label %1205
+1181:
+  %1182 = phi i64 [ -7046029254386353131, %1317 ], [ %1203, %1181 ]
+  %1183 = phi i64 [ 2, %1317 ], [ %1185, %1181 ]
+  %1184 = phi i64 [ 0, %1317 ], [ %1186, %1181 ]
+  %1185 = add nsw i64 %1183, -1
+  %1186 = add nuw nsw i64 %1184, 2
+  %1187 = shl i64 %1184, 3
+  %1188 = add i64 %1187, %1321
+  %1189 = inttoptr i64 %1188 to ptr
+  %1190 = load i64, ptr %1189, align 8
+  %1191 = xor i64 %1190, -2960836687051489901
+  %1192 = add i64 %1322, %1187
+  %1193 = inttoptr i64 %1192 to ptr
+  %1194 = load i64, ptr %1193, align 8
+  %1195 = add nuw nsw i64 %1184, -7046029254386353131
+  %1196 = xor i64 %1194, %1195
+  %1197 = zext i64 %1191 to i128
+  %1198 = zext i64 %1196 to i128
+  %1199 = mul nuw i128 %1198, %1197
+  %1200 = lshr i128 %1199, 64
+  %1201 = xor i128 %1200, %1199
+  %1202 = trunc i128 %1201 to i64
+  %1203 = xor i64 %1182, %1202
+  %1204 = icmp samesign ugt i64 %1183, 1
+  br i1 %1204, label %1181, label %1169
 1205:
-  %1206 = add nuw nsw i64 %1322, 1
-  %1207 = mul i64 %1238, -2960836687051489901
-  %1208 = lshr i64 %1207, 49
-  %1209 = and i64 %1208, %685
-  %1210 = shl nuw nsw i64 %1209, 5
-  %1211 = add nsw i64 %1210, %684
-  %1212 = shl i64 %1322, 3
-  %1213 = add i64 %1212, %683
-  %1214 = inttoptr i64 %1213 to ptr
-  store i64 %1211, ptr %1214, align 8
-  %1215 = icmp eq i64 %430, %1206
-  br i1 %1215, label %1240, label %1321
-1216:
-  %1217 = phi i64 [ -7046029254386353131, %1321 ], [ %1238, %1216 ]
-  %1218 = phi i64 [ 2, %1321 ], [ %1220, %1216 ]
-  %1219 = phi i64 [ 0, %1321 ], [ %1221, %1216 ]
-  %1220 = add nsw i64 %1218, -1
-  %1221 = add nuw nsw i64 %1219, 2
-  %1222 = shl i64 %1219, 3
-  %1223 = add i64 %1222, %1324
-  %1224 = inttoptr i64 %1223 to ptr
-  %1225 = load i64, ptr %1224, align 8
-  %1226 = xor i64 %1225, -2960836687051489901
-  %1227 = add i64 %1325, %1222
-  %1228 = inttoptr i64 %1227 to ptr
-  %1229 = load i64, ptr %1228, align 8
-  %1230 = add nuw nsw i64 %1219, -7046029254386353131
-  %1231 = xor i64 %1229, %1230
-  %1232 = zext i64 %1226 to i128
-  %1233 = zext i64 %1231 to i128
-  %1234 = mul nuw i128 %1233, %1232
-  %1235 = lshr i128 %1234, 64
-  %1236 = xor i128 %1235, %1234
-  %1237 = trunc i128 %1236 to i64
-  %1238 = xor i64 %1217, %1237
-  %1239 = icmp samesign ugt i64 %1218, 1
-  br i1 %1239, label %1216, label %1205
-1240:
-  %1241 = urem i64 %430, 60
-  %1242 = icmp ne i64 %1241, 0
-  %1243 = udiv i64 %430, 60
-  %1244 = zext i1 %1242 to i64
-  %1245 = add nuw nsw i64 %1243, %1244
-  %1246 = icmp eq i64 %1245, 0
-  br i1 %1246, label %1698, label %1326
-1247:
-  %1248 = phi i64 [ %1329, %1250 ], [ %1329, %1328 ], [ %1291, %1260 ]
-  %1249 = icmp sgt i64 %1330, 1
-  br i1 %1249, label %1328, label %1698
-1250:
-  %1251 = icmp eq i64 %1359, 0
-  br i1 %1251, label %1247, label %1252
+  %1206 = icmp sgt i64 %432, 0
+  br i1 %1206, label %1323, label %1700
+1207:
+  %1208 = add nuw nsw i64 %1324, 1
+  %1209 = mul i64 %1240, -2960836687051489901
+  %1210 = lshr i64 %1209, 49
+  %1211 = and i64 %1210, %687
+  %1212 = shl nuw nsw i64 %1211, 5
+  %1213 = add nsw i64 %1212, %686
+  %1214 = shl i64 %1324, 3
+  %1215 = add i64 %1214, %685
+  %1216 = inttoptr i64 %1215 to ptr
+  store i64 %1213, ptr %1216, align 8
+  %1217 = icmp eq i64 %432, %1208
+  br i1 %1217, label %1242, label %1323
+1218:
+  %1219 = phi i64 [ -7046029254386353131, %1323 ], [ %1240, %1218 ]
+  %1220 = phi i64 [ 2, %1323 ], [ %1222, %1218 ]
+  %1221 = phi i64 [ 0, %1323 ], [ %1223, %1218 ]
+  %1222 = add nsw i64 %1220, -1
+  %1223 = add nuw nsw i64 %1221, 2
+  %1224 = shl i64 %1221, 3
+  %1225 = add i64 %1224, %1326
+  %1226 = inttoptr i64 %1225 to ptr
+  %1227 = load i64, ptr %1226, align 8
+  %1228 = xor i64 %1227, -2960836687051489901
+  %1229 = add i64 %1327, %1224
+  %1230 = inttoptr i64 %1229 to ptr
+  %1231 = load i64, ptr %1230, align 8
+  %1232 = add nuw nsw i64 %1221, -7046029254386353131
+  %1233 = xor i64 %1231, %1232
+  %1234 = zext i64 %1228 to i128
+  %1235 = zext i64 %1233 to i128
+  %1236 = mul nuw i128 %1235, %1234
+  %1237 = lshr i128 %1236, 64
+  %1238 = xor i128 %1237, %1236
+  %1239 = trunc i128 %1238 to i64
+  %1240 = xor i64 %1219, %1239
+  %1241 = icmp samesign ugt i64 %1220, 1
+  br i1 %1241, label %1218, label %1207
+1242:
+  %1243 = urem i64 %432, 60
+  %1244 = icmp ne i64 %1243, 0
+  %1245 = udiv i64 %432, 60
+  %1246 = zext i1 %1244 to i64
+  %1247 = add nuw nsw i64 %1245, %1246
+  %1248 = icmp eq i64 %1247, 0
+  br i1 %1248, label %1700, label %1328
+1249:
+  %1250 = phi i64 [ %1331, %1252 ], [ %1331, %1330 ], [ %1293, %1262 ]
+  %1251 = icmp sgt i64 %1332, 1
+  br i1 %1251, label %1330, label %1700
 1252:
-  %1253 = phi i64 [ %1262, %1260 ], [ %1359, %1250 ]
-  %1254 = phi i64 [ %1291, %1260 ], [ %1329, %1250 ]
-  %1255 = tail call i64 @llvm.cttz.i64(i64 %1253, i1 true)
-  %1256 = add nsw i64 %1255, %1331
-  %1257 = shl nsw i64 %1256, 5
-  %1258 = add nsw i64 %1257, %130
-  %1259 = add i64 %1258, 8
-  br label %1293
-1260:
-  %1261 = add nsw i64 %1253, -1
-  %1262 = and i64 %1261, %1253
-  %1263 = lshr i64 %1313, 32
-  %1264 = xor i64 %1263, %1313
-  %1265 = mul i64 %1264, -2960836687051489901
-  %1266 = lshr i64 %1265, 32
-  %1267 = xor i64 %1266, %1265
-  %1268 = mul i64 %1267, -2960836687051489901
-  %1269 = lshr i64 %1268, 32
-  %1270 = xor i64 %1269, %1268
-  %1271 = or i64 %1270, 4294967296
-  %1272 = shl i64 %1254, 3
-  %1273 = add i64 %1272, %682
-  %1274 = inttoptr i64 %1273 to ptr
-  store i64 %1271, ptr %1274, align 8
-  %1275 = lshr i64 %1271, %1327
-  %1276 = shl nsw i64 %1275, 6
-  %1277 = add nsw i64 %1276, %1163
-  %1278 = inttoptr i64 %1277 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1278, i32 0, i32 3, i32 1)
-  %1279 = shl nsw i64 %1254, 5
-  %1280 = add nsw i64 %1279, %130
-  %1281 = inttoptr i64 %1258 to ptr
-  %1282 = load <4 x i64>, ptr %1281, align 8
-  %1283 = inttoptr i64 %1280 to ptr
-  store <4 x i64> %1282, ptr %1283, align 8
-  %1284 = shl i64 %1256, 2
-  %1285 = add i64 %1284, %131
-  %1286 = inttoptr i64 %1285 to ptr
-  %1287 = load i32, ptr %1286, align 4
-  %1288 = shl i64 %1254, 2
-  %1289 = add i64 %1288, %131
-  %1290 = inttoptr i64 %1289 to ptr
-  store i32 %1287, ptr %1290, align 4
-  %1291 = add nsw i64 %1254, 1
-  %1292 = icmp eq i64 %1262, 0
-  br i1 %1292, label %1247, label %1252
-1293:
-  %1294 = phi i64 [ -7046029254386353131, %1252 ], [ %1313, %1293 ]
-  %1295 = phi i64 [ 2, %1252 ], [ %1297, %1293 ]
-  %1296 = phi i64 [ 0, %1252 ], [ %1298, %1293 ]
-  %1297 = add nsw i64 %1295, -1
-  %1298 = add nuw nsw i64 %1296, 2
-  %1299 = shl i64 %1296, 3
-  %1300 = add i64 %1299, %1258
-  %1301 = inttoptr i64 %1300 to ptr
-  %1302 = load i64, ptr %1301, align 8
-  %1303 = xor i64 %1302, -2960836687051489901
-  %1304 = add i64 %1259, %1299
-  %1305 = inttoptr i64 %1304 to ptr
-  %1306 = load i64, ptr %1305, align 8
-  %1307 = xor i64 %1306, %1294
-  %1308 = zext i64 %1303 to i128
-  %1309 = zext i64 %1307 to i128
-  %1310 = mul nuw i128 %1309, %1308
-  %1311 = lshr i128 %1310, 64
-  %1312 = xor i128 %1311, %1310
-  %1313 = trunc i128 %1312 to i64
-  %1314 = icmp samesign ugt i64 %1295, 1
-  br i1 %1314, label %1293, label %1260
-1315:
-  %1316 = phi i64 [ %1168, %1167 ], [ %1165, %1161 ]
-  %1317 = phi i64 [ %1169, %1167 ], [ %681, %1161 ]
-  %1318 = shl nsw i64 %1317, 5
-  %1319 = add nsw i64 %1318, %1162
-  %1320 = add i64 %1319, 8
-  br label %1179
-1321:
-  %1322 = phi i64 [ %1206, %1205 ], [ 0, %1203 ]
-  %1323 = shl nsw i64 %1322, 5
-  %1324 = add nsw i64 %1323, %130
-  %1325 = add i64 %1324, 8
-  br label %1216
-1326:
-  %1327 = sub nsw i64 64, %1164
-  br label %1328
+  %1253 = icmp eq i64 %1361, 0
+  br i1 %1253, label %1249, label %1254
+1254:
+  %1255 = phi i64 [ %1264, %1262 ], [ %1361, %1252 ]
+  %1256 = phi i64 [ %1293, %1262 ], [ %1331, %1252 ]
+  %1257 = tail call i64 @llvm.cttz.i64(i64 %1255, i1 true)
+  %1258 = add nsw i64 %1257, %1333
+  %1259 = shl nsw i64 %1258, 5
+  %1260 = add nsw i64 %1259, %132
+  %1261 = add i64 %1260, 8
+  br label %1295
+1262:
+  %1263 = add nsw i64 %1255, -1
+  %1264 = and i64 %1263, %1255
+  %1265 = lshr i64 %1315, 32
+  %1266 = xor i64 %1265, %1315
+  %1267 = mul i64 %1266, -2960836687051489901
+  %1268 = lshr i64 %1267, 32
+  %1269 = xor i64 %1268, %1267
+  %1270 = mul i64 %1269, -2960836687051489901
+  %1271 = lshr i64 %1270, 32
+  %1272 = xor i64 %1271, %1270
+  %1273 = or i64 %1272, 4294967296
+  %1274 = shl i64 %1256, 3
+  %1275 = add i64 %1274, %684
+  %1276 = inttoptr i64 %1275 to ptr
+  store i64 %1273, ptr %1276, align 8
+  %1277 = lshr i64 %1273, %1329
+  %1278 = shl nsw i64 %1277, 6
+  %1279 = add nsw i64 %1278, %1165
+  %1280 = inttoptr i64 %1279 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1280, i32 0, i32 3, i32 1)
+  %1281 = shl nsw i64 %1256, 5
+  %1282 = add nsw i64 %1281, %132
+  %1283 = inttoptr i64 %1260 to ptr
+  %1284 = load <4 x i64>, ptr %1283, align 8
+  %1285 = inttoptr i64 %1282 to ptr
+  store <4 x i64> %1284, ptr %1285, align 8
+  %1286 = shl i64 %1258, 2
+  %1287 = add i64 %1286, %133
+  %1288 = inttoptr i64 %1287 to ptr
+  %1289 = load i32, ptr %1288, align 4
+  %1290 = shl i64 %1256, 2
+  %1291 = add i64 %1290, %133
+  %1292 = inttoptr i64 %1291 to ptr
+  store i32 %1289, ptr %1292, align 4
+  %1293 = add nsw i64 %1256, 1
+  %1294 = icmp eq i64 %1264, 0
+  br i1 %1294, label %1249, label %1254
+1295:
+  %1296 = phi i64 [ -7046029254386353131, %1254 ], [ %1315, %1295 ]
+  %1297 = phi i64 [ 2, %1254 ], [ %1299, %1295 ]
+  %1298 = phi i64 [ 0, %1254 ], [ %1300, %1295 ]
+  %1299 = add nsw i64 %1297, -1
+  %1300 = add nuw nsw i64 %1298, 2
+  %1301 = shl i64 %1298, 3
+  %1302 = add i64 %1301, %1260
+  %1303 = inttoptr i64 %1302 to ptr
+  %1304 = load i64, ptr %1303, align 8
+  %1305 = xor i64 %1304, -2960836687051489901
+  %1306 = add i64 %1261, %1301
+  %1307 = inttoptr i64 %1306 to ptr
+  %1308 = load i64, ptr %1307, align 8
+  %1309 = xor i64 %1308, %1296
+  %1310 = zext i64 %1305 to i128
+  %1311 = zext i64 %1309 to i128
+  %1312 = mul nuw i128 %1311, %1310
+  %1313 = lshr i128 %1312, 64
+  %1314 = xor i128 %1313, %1312
+  %1315 = trunc i128 %1314 to i64
+  %1316 = icmp samesign ugt i64 %1297, 1
+  br i1 %1316, label %1295, label %1262
+1317:
+  %1318 = phi i64 [ %1170, %1169 ], [ %1167, %1163 ]
+  %1319 = phi i64 [ %1171, %1169 ], [ %683, %1163 ]
+  %1320 = shl nsw i64 %1319, 5
+  %1321 = add nsw i64 %1320, %1164
+  %1322 = add i64 %1321, 8
+  br label %1181
+1323:
+  %1324 = phi i64 [ %1208, %1207 ], [ 0, %1205 ]
+  %1325 = shl nsw i64 %1324, 5
+  %1326 = add nsw i64 %1325, %132
+  %1327 = add i64 %1326, 8
+  br label %1218
 1328:
-  %1329 = phi i64 [ 0, %1326 ], [ %1248, %1247 ]
-  %1330 = phi i64 [ %1245, %1326 ], [ %1332, %1247 ]
-  %1331 = phi i64 [ 0, %1326 ], [ %1333, %1247 ]
-  %1332 = add nsw i64 %1330, -1
-  %1333 = add i64 %1331, 60
-  %1334 = tail call i64 @llvm.smin.i64(i64 %1333, i64 %430)
-  %1335 = sub i64 %1334, %1331
-  %1336 = icmp slt i64 %1335, 1
-  br i1 %1336, label %1247, label %1337
-1337:
-  %1338 = phi i64 [ %1359, %1337 ], [ 0, %1328 ]
-  %1339 = phi i64 [ %1341, %1337 ], [ %1335, %1328 ]
-  %1340 = phi i64 [ %1342, %1337 ], [ %1331, %1328 ]
-  %1341 = add nsw i64 %1339, -1
-  %1342 = add i64 %1340, 1
-  %1343 = shl i64 %1340, 3
-  %1344 = add i64 %1343, %683
-  %1345 = inttoptr i64 %1344 to ptr
-  %1346 = load i64, ptr %1345, align 8
-  %1347 = shl nsw i64 %1340, 5
-  %1348 = add nsw i64 %1347, %130
-  %1349 = inttoptr i64 %1348 to ptr
-  %1350 = load <4 x i64>, ptr %1349, align 8
-  %1351 = inttoptr i64 %1346 to ptr
+  %1329 = sub nsw i64 64, %1166
+  br label %1330
+1330:
+  %1331 = phi i64 [ 0, %1328 ], [ %1250, %1249 ]
+  %1332 = phi i64 [ %1247, %1328 ], [ %1334, %1249 ]
+  %1333 = phi i64 [ 0, %1328 ], [ %1335, %1249 ]
+  %1334 = add nsw i64 %1332, -1
+  %1335 = add i64 %1333, 60
+  %1336 = tail call i64 @llvm.smin.i64(i64 %1335, i64 %432)
+  %1337 = sub i64 %1336, %1333
+  %1338 = icmp slt i64 %1337, 1
+  br i1 %1338, label %1249, label %1339
+1339:
+  %1340 = phi i64 [ %1361, %1339 ], [ 0, %1330 ]
+  %1341 = phi i64 [ %1343, %1339 ], [ %1337, %1330 ]
+  %1342 = phi i64 [ %1344, %1339 ], [ %1333, %1330 ]
+  %1343 = add nsw i64 %1341, -1
+  %1344 = add i64 %1342, 1
+  %1345 = shl i64 %1342, 3
+  %1346 = add i64 %1345, %685
+  %1347 = inttoptr i64 %1346 to ptr
+  %1348 = load i64, ptr %1347, align 8
+  %1349 = shl nsw i64 %1342, 5
+  %1350 = add nsw i64 %1349, %132
+  %1351 = inttoptr i64 %1350 to ptr
   %1352 = load <4 x i64>, ptr %1351, align 8
-  %1353 = icmp ne <4 x i64> %1350, %1352
-  %1354 = bitcast <4 x i1> %1353 to i4
-  %1355 = icmp ne i4 %1354, 0
-  %1356 = zext i1 %1355 to i64
-  store <4 x i64> %1350, ptr %1351, align 8
-  %1357 = sub nsw i64 %1340, %1331
-  %1358 = shl nuw i64 %1356, %1357
-  %1359 = or i64 %1358, %1338
-  %1360 = icmp samesign ugt i64 %1339, 1
-  br i1 %1360, label %1337, label %1250
-1361:
-  %1362 = shl i64 %433, 3
-  %1363 = load i64, ptr %19, align 8
-  %1364 = load i64, ptr %35, align 8
-  %1365 = load i64, ptr %36, align 8
-  %1366 = sub i64 %432, %681
-  %1367 = icmp slt i64 %1366, 1
-  br i1 %1367, label %1385, label %1368
-1368:
-  %1369 = and i64 %433, 1
-  %1370 = icmp eq i64 %1369, 0
-  %1371 = add nsw i64 %1362, -8
-  %1372 = and i64 %433, 2
-  %1373 = icmp eq i64 %1372, 0
-  br label %1593
-1374:
-  %1375 = add i64 %1371, %1599
-  %1376 = inttoptr i64 %1375 to ptr
-  %1377 = load i64, ptr %1376, align 8
-  %1378 = mul i64 %1377, -2960836687051489901
-  %1379 = lshr i64 %1378, 49
-  br label %1380
-1380:
-  %1381 = phi i64 [ %1379, %1374 ], [ 9861, %1593 ]
-  %1382 = and i64 %1381, %685
-  %1383 = mul i64 %1382, %1362
-  %1384 = add nsw i64 %1383, %684
-  br i1 %1373, label %1604, label %1600
-1385:
-  %1386 = icmp sgt i64 %430, 0
-  br i1 %1386, label %1387, label %1698
+  %1353 = inttoptr i64 %1348 to ptr
+  %1354 = load <4 x i64>, ptr %1353, align 8
+  %1355 = icmp ne <4 x i64> %1352, %1354
+  %1356 = bitcast <4 x i1> %1355 to i4
+  %1357 = icmp ne i4 %1356, 0
+  %1358 = zext i1 %1357 to i64
+  store <4 x i64> %1352, ptr %1353, align 8
+  %1359 = sub nsw i64 %1342, %1333
+  %1360 = shl nuw i64 %1358, %1359
+  %1361 = or i64 %1360, %1340
+  %1362 = icmp samesign ugt i64 %1341, 1
+  br i1 %1362, label %1339, label %1252
+1363:
+  %1364 = shl i64 %435, 3
+  %1365 = load i64, ptr %19, align 8
+  %1366 = load i64, ptr %35, align 8
+  %1367 = load i64, ptr %36, align 8
+  %1368 = sub i64 %434, %683
+  %1369 = icmp slt i64 %1368, 1
+  br i1 %1369, label %1387, label %1370
+1370:
+  %1371 = and i64 %435, 1
+  %1372 = icmp eq i64 %1371, 0
+  %1373 = add nsw i64 %1364, -8
+  %1374 = and i64 %435, 2
+  %1375 = icmp eq i64 %1374, 0
+  br label %1595
+1376:
+  %1377 = add i64 %1373, %1601
+  %1378 = inttoptr i64 %1377 to ptr
+  %1379 = load i64, ptr %1378, align 8
+  %1380 = mul i64 %1379, -2960836687051489901
+  %1381 = lshr i64 %1380, 49
+  br label %1382
+1382:
+  %1383 = phi i64 [ %1381, %1376 ], [ 9861, %1595 ]
+  %1384 = and i64 %1383, %687
+  %1385 = mul i64 %1384, %1364
+  %1386 = add nsw i64 %1385, %686
+  br i1 %1375, label %1606, label %1602
 1387:
-  %1388 = and i64 %433, 1
-  %1389 = icmp eq i64 %1388, 0
-  %1390 = add nsw i64 %1362, -8
-  %1391 = icmp slt i64 %433, 2
-  %1392 = add nsw i64 %433, -1
-  %1393 = and i64 %1392, -9223372036854775807
-  %1394 = icmp eq i64 %1393, 1
-  %1395 = lshr i64 %1392, 1
-  %1396 = zext i1 %1394 to i64
-  %1397 = add nuw nsw i64 %1395, %1396
-  %1398 = icmp eq i64 %1397, 0
-  %1399 = select i1 %1391, i1 true, i1 %1398
-  br label %1614
-1400:
-  %1401 = add i64 %1618, %1390
-  %1402 = inttoptr i64 %1401 to ptr
-  %1403 = load i64, ptr %1402, align 8
-  br label %1404
-1404:
-  %1405 = phi i64 [ %1403, %1400 ], [ -7046029254386353131, %1614 ]
-  br i1 %1399, label %1406, label %1417
+  %1388 = icmp sgt i64 %432, 0
+  br i1 %1388, label %1389, label %1700
+1389:
+  %1390 = and i64 %435, 1
+  %1391 = icmp eq i64 %1390, 0
+  %1392 = add nsw i64 %1364, -8
+  %1393 = icmp slt i64 %435, 2
+  %1394 = add nsw i64 %435, -1
+  %1395 = and i64 %1394, -9223372036854775807
+  %1396 = icmp eq i64 %1395, 1
+  %1397 = lshr i64 %1394, 1
+  %1398 = zext i1 %1396 to i64
+  %1399 = add nuw nsw i64 %1397, %1398
+  %1400 = icmp eq i64 %1399, 0
+  %1401 = select i1 %1393, i1 true, i1 %1400
+  br label %1616
+1402:
+  %1403 = add i64 %1620, %1392
+  %1404 = inttoptr i64 %1403 to ptr
+  %1405 = load i64, ptr %1404, align 8
+  br label %1406
 1406:
-  %1407 = phi i64 [ %1405, %1404 ], [ %1441, %1419 ]
-  %1408 = mul i64 %1407, -2960836687051489901
-  %1409 = lshr i64 %1408, 49
-  %1410 = and i64 %1409, %685
-  %1411 = mul i64 %1410, %1362
-  %1412 = add nsw i64 %1411, %684
-  %1413 = shl i64 %1615, 3
-  %1414 = add i64 %1413, %683
-  %1415 = inttoptr i64 %1414 to ptr
-  store i64 %1412, ptr %1415, align 8
-  %1416 = icmp eq i64 %1616, %430
-  br i1 %1416, label %1443, label %1614
-1417:
-  %1418 = add i64 %1618, 8
-  br label %1419
+  %1407 = phi i64 [ %1405, %1402 ], [ -7046029254386353131, %1616 ]
+  br i1 %1401, label %1408, label %1419
+1408:
+  %1409 = phi i64 [ %1407, %1406 ], [ %1443, %1421 ]
+  %1410 = mul i64 %1409, -2960836687051489901
+  %1411 = lshr i64 %1410, 49
+  %1412 = and i64 %1411, %687
+  %1413 = mul i64 %1412, %1364
+  %1414 = add nsw i64 %1413, %686
+  %1415 = shl i64 %1617, 3
+  %1416 = add i64 %1415, %685
+  %1417 = inttoptr i64 %1416 to ptr
+  store i64 %1414, ptr %1417, align 8
+  %1418 = icmp eq i64 %1618, %432
+  br i1 %1418, label %1445, label %1616
 1419:
-  %1420 = phi i64 [ %1405, %1417 ], [ %1441, %1419 ]
-  %1421 = phi i64 [ %1397, %1417 ], [ %1423, %1419 ]
-  %1422 = phi i64 [ 0, %1417 ], [ %1424, %1419 ]
-  %1423 = add nsw i64 %1421, -1
-  %1424 = add nuw i64 %1422, 2
-  %1425 = shl i64 %1422, 3
-  %1426 = add i64 %1425, %1618
-  %1427 = inttoptr i64 %1426 to ptr
-  %1428 = load i64, ptr %1427, align 8
-  %1429 = xor i64 %1428, -2960836687051489901
-  %1430 = add i64 %1418, %1425
-  %1431 = inttoptr i64 %1430 to ptr
-  %1432 = load i64, ptr %1431, align 8
-  %1433 = add i64 %1422, -7046029254386353131
-  %1434 = xor i64 %1432, %1433
-  %1435 = zext i64 %1429 to i128
-  %1436 = zext i64 %1434 to i128
-  %1437 = mul nuw i128 %1436, %1435
-  %1438 = lshr i128 %1437, 64
-  %1439 = xor i128 %1438, %1437
-  %1440 = trunc i128 %1439 to i64
-  %1441 = xor i64 %1420, %1440
-  %1442 = icmp sgt i64 %1421, 1
-  br i1 %1442, label %1419, label %1406
-1443:
-  %1444 = urem i64 %430, 60
-  %1445 = icmp ne i64 %1444, 0
-  %1446 = udiv i64 %430, 60
-  %1447 = zext i1 %1445 to i64
-  %1448 = add nuw nsw i64 %1446, %1447
-  %1449 = icmp eq i64 %1448, 0
-  br i1 %1449, label %1698, label %1619
-1450:
-  %1451 = phi i64 [ %1454, %1462 ], [ %1454, %1453 ], [ %1696, %1688 ]
-  %1452 = icmp sgt i64 %1455, 1
-  br i1 %1452, label %1453, label %1698
-1453:
-  %1454 = phi i64 [ 0, %1619 ], [ %1451, %1450 ]
-  %1455 = phi i64 [ %1448, %1619 ], [ %1457, %1450 ]
-  %1456 = phi i64 [ 0, %1619 ], [ %1458, %1450 ]
-  %1457 = add nsw i64 %1455, -1
-  %1458 = add i64 %1456, 60
-  %1459 = tail call i64 @llvm.smin.i64(i64 %1458, i64 %430)
-  %1460 = sub i64 %1459, %1456
-  %1461 = icmp slt i64 %1460, 1
-  br i1 %1461, label %1450, label %1633
-1462:
-  %1463 = icmp eq i64 %1577, 0
-  br i1 %1463, label %1450, label %1579
+  %1420 = add i64 %1620, 8
+  br label %1421
+1421:
+  %1422 = phi i64 [ %1407, %1419 ], [ %1443, %1421 ]
+  %1423 = phi i64 [ %1399, %1419 ], [ %1425, %1421 ]
+  %1424 = phi i64 [ 0, %1419 ], [ %1426, %1421 ]
+  %1425 = add nsw i64 %1423, -1
+  %1426 = add nuw i64 %1424, 2
+  %1427 = shl i64 %1424, 3
+  %1428 = add i64 %1427, %1620
+  %1429 = inttoptr i64 %1428 to ptr
+  %1430 = load i64, ptr %1429, align 8
+  %1431 = xor i64 %1430, -2960836687051489901
+  %1432 = add i64 %1420, %1427
+  %1433 = inttoptr i64 %1432 to ptr
+  %1434 = load i64, ptr %1433, align 8
+  %1435 = add i64 %1424, -7046029254386353131
+  %1436 = xor i64 %1434, %1435
+  %1437 = zext i64 %1431 to i128
+  %1438 = zext i64 %1436 to i128
+  %1439 = mul nuw i128 %1438, %1437
+  %1440 = lshr i128 %1439, 64
+  %1441 = xor i128 %1440, %1439
+  %1442 = trunc i128 %1441 to i64
+  %1443 = xor i64 %1422, %1442
+  %1444 = icmp sgt i64 %1423, 1
+  br i1 %1444, label %1421, label %1408
+1445:
+  %1446 = urem i64 %432, 60
+  %1447 = icmp ne i64 %1446, 0
+  %1448 = udiv i64 %432, 60
+  %1449 = zext i1 %1447 to i64
+  %1450 = add nuw nsw i64 %1448, %1449
+  %1451 = icmp eq i64 %1450, 0
+  br i1 %1451, label %1700, label %1621
+1452:
+  %1453 = phi i64 [ %1456, %1464 ], [ %1456, %1455 ], [ %1698, %1690 ]
+  %1454 = icmp sgt i64 %1457, 1
+  br i1 %1454, label %1455, label %1700
+1455:
+  %1456 = phi i64 [ 0, %1621 ], [ %1453, %1452 ]
+  %1457 = phi i64 [ %1450, %1621 ], [ %1459, %1452 ]
+  %1458 = phi i64 [ 0, %1621 ], [ %1460, %1452 ]
+  %1459 = add nsw i64 %1457, -1
+  %1460 = add i64 %1458, 60
+  %1461 = tail call i64 @llvm.smin.i64(i64 %1460, i64 %432)
+  %1462 = sub i64 %1461, %1458
+  %1463 = icmp slt i64 %1462, 1
+  br i1 %1463, label %1452, label %1635
 1464:
-  br i1 %1624, label %1465, label %1520
-1465:
-  %1466 = phi i64 [ %1495, %1465 ], [ 0, %1464 ]
-  %1467 = phi i64 [ %1496, %1465 ], [ 0, %1464 ]
-  %1468 = shl nsw i64 %1467, 3
-  %1469 = add nsw i64 %1468, %1644
-  %1470 = add nsw i64 %1468, %1642
-  %1471 = inttoptr i64 %1469 to ptr
-  %1472 = load <4 x i64>, ptr %1471, align 8
-  %1473 = add i64 %1469, 32
-  %1474 = inttoptr i64 %1473 to ptr
-  %1475 = load <4 x i64>, ptr %1474, align 8
-  %1476 = add i64 %1469, 64
-  %1477 = inttoptr i64 %1476 to ptr
-  %1478 = load <4 x i64>, ptr %1477, align 8
-  %1479 = inttoptr i64 %1470 to ptr
+  %1465 = icmp eq i64 %1579, 0
+  br i1 %1465, label %1452, label %1581
+1466:
+  br i1 %1626, label %1467, label %1522
+1467:
+  %1468 = phi i64 [ %1497, %1467 ], [ 0, %1466 ]
+  %1469 = phi i64 [ %1498, %1467 ], [ 0, %1466 ]
+  %1470 = shl nsw i64 %1469, 3
+  %1471 = add nsw i64 %1470, %1646
+  %1472 = add nsw i64 %1470, %1644
+  %1473 = inttoptr i64 %1471 to ptr
+  %1474 = load <4 x i64>, ptr %1473, align 8
+  %1475 = add i64 %1471, 32
+  %1476 = inttoptr i64 %1475 to ptr
+  %1477 = load <4 x i64>, ptr %1476, align 8
+  %1478 = add i64 %1471, 64
+  %1479 = inttoptr i64 %1478 to ptr
   %1480 = load <4 x i64>, ptr %1479, align 8
-  %1481 = add i64 %1470, 32
-  %1482 = inttoptr i64 %1481 to ptr
-  %1483 = load <4 x i64>, ptr %1482, align 8
-  %1484 = add i64 %1470, 64
-  %1485 = inttoptr i64 %1484 to ptr
-  %1486 = load <4 x i64>, ptr %1485, align 8
-  %1487 = icmp ne <4 x i64> %1472, %1480
-  %1488 = icmp ne <4 x i64> %1475, %1483
-  %1489 = or <4 x i1> %1487, %1488
-  %1490 = icmp ne <4 x i64> %1478, %1486
+  %1481 = inttoptr i64 %1472 to ptr
+  %1482 = load <4 x i64>, ptr %1481, align 8
+  %1483 = add i64 %1472, 32
+  %1484 = inttoptr i64 %1483 to ptr
+  %1485 = load <4 x i64>, ptr %1484, align 8
+  %1486 = add i64 %1472, 64
+  %1487 = inttoptr i64 %1486 to ptr
+  %1488 = load <4 x i64>, ptr %1487, align 8
+  %1489 = icmp ne <4 x i64> %1474, %1482
+  %1490 = icmp ne <4 x i64> %1477, %1485
   %1491 = or <4 x i1> %1489, %1490
-  %1492 = bitcast <4 x i1> %1491 to i4
-  %1493 = icmp ne i4 %1492, 0
-  %1494 = zext i1 %1493 to i64
-  %1495 = or i64 %1466, %1494
-  %1496 = add nuw nsw i64 %1467, 12
-  %1497 = icmp slt i64 %1496, %1623
-  br i1 %1497, label %1465, label %1520
-1498:
-  br i1 %1622, label %1507, label %1499
-1499:
-  %1500 = inttoptr i64 %1644 to ptr
-  %1501 = load <2 x i64>, ptr %1500, align 8
-  %1502 = inttoptr i64 %1642 to ptr
+  %1492 = icmp ne <4 x i64> %1480, %1488
+  %1493 = or <4 x i1> %1491, %1492
+  %1494 = bitcast <4 x i1> %1493 to i4
+  %1495 = icmp ne i4 %1494, 0
+  %1496 = zext i1 %1495 to i64
+  %1497 = or i64 %1468, %1496
+  %1498 = add nuw nsw i64 %1469, 12
+  %1499 = icmp slt i64 %1498, %1625
+  br i1 %1499, label %1467, label %1522
+1500:
+  br i1 %1624, label %1509, label %1501
+1501:
+  %1502 = inttoptr i64 %1646 to ptr
   %1503 = load <2 x i64>, ptr %1502, align 8
-  %1504 = icmp ne <2 x i64> %1501, %1503
-  %1505 = bitcast <2 x i1> %1504 to i2
-  %1506 = zext i2 %1505 to i64
-  br label %1507
-1507:
-  %1508 = phi i64 [ 16, %1499 ], [ 0, %1498 ]
-  %1509 = phi i64 [ %1506, %1499 ], [ 0, %1498 ]
-  br i1 %1389, label %1552, label %1510
-1510:
-  %1511 = add i64 %1508, %1644
-  %1512 = inttoptr i64 %1511 to ptr
-  %1513 = load i64, ptr %1512, align 8
-  %1514 = add i64 %1508, %1642
-  %1515 = inttoptr i64 %1514 to ptr
-  %1516 = load i64, ptr %1515, align 8
-  %1517 = icmp ne i64 %1513, %1516
-  %1518 = zext i1 %1517 to i64
-  %1519 = or i64 %1509, %1518
-  br label %1552
-1520:
-  %1521 = phi i64 [ 0, %1464 ], [ %1495, %1465 ]
-  %1522 = add nsw i64 %1644, %1625
-  %1523 = add nsw i64 %1642, %1625
-  %1524 = inttoptr i64 %1522 to ptr
-  %1525 = load <4 x i64>, ptr %1524, align 8
-  %1526 = add i64 %1522, %1629
-  %1527 = inttoptr i64 %1526 to ptr
-  %1528 = load <4 x i64>, ptr %1527, align 8
-  %1529 = add i64 %1522, %1630
-  %1530 = inttoptr i64 %1529 to ptr
-  %1531 = load <4 x i64>, ptr %1530, align 8
-  %1532 = inttoptr i64 %1523 to ptr
+  %1504 = inttoptr i64 %1644 to ptr
+  %1505 = load <2 x i64>, ptr %1504, align 8
+  %1506 = icmp ne <2 x i64> %1503, %1505
+  %1507 = bitcast <2 x i1> %1506 to i2
+  %1508 = zext i2 %1507 to i64
+  br label %1509
+1509:
+  %1510 = phi i64 [ 16, %1501 ], [ 0, %1500 ]
+  %1511 = phi i64 [ %1508, %1501 ], [ 0, %1500 ]
+  br i1 %1391, label %1554, label %1512
+1512:
+  %1513 = add i64 %1510, %1646
+  %1514 = inttoptr i64 %1513 to ptr
+  %1515 = load i64, ptr %1514, align 8
+  %1516 = add i64 %1510, %1644
+  %1517 = inttoptr i64 %1516 to ptr
+  %1518 = load i64, ptr %1517, align 8
+  %1519 = icmp ne i64 %1515, %1518
+  %1520 = zext i1 %1519 to i64
+  %1521 = or i64 %1511, %1520
+  br label %1554
+1522:
+  %1523 = phi i64 [ 0, %1466 ], [ %1497, %1467 ]
+  %1524 = add nsw i64 %1646, %1627
+  %1525 = add nsw i64 %1644, %1627
+  %1526 = inttoptr i64 %1524 to ptr
+  %1527 = load <4 x i64>, ptr %1526, align 8
+  %1528 = add i64 %1524, %1631
+  %1529 = inttoptr i64 %1528 to ptr
+  %1530 = load <4 x i64>, ptr %1529, align 8
+  %1531 = add i64 %1524, %1632
+  %1532 = inttoptr i64 %1531 to ptr
   %1533 = load <4 x i64>, ptr %1532, align 8
-  %1534 = add i64 %1523, %1629
-  %1535 = inttoptr i64 %1534 to ptr
-  %1536 = load <4 x i64>, ptr %1535, align 8
-  %1537 = add i64 %1523, %1630
-  %1538 = inttoptr i64 %1537 to ptr
-  %1539 = load <4 x i64>, ptr %1538, align 8
-  %1540 = inttoptr i64 %1644 to ptr
+  %1534 = inttoptr i64 %1525 to ptr
+  %1535 = load <4 x i64>, ptr %1534, align 8
+  %1536 = add i64 %1525, %1631
+  %1537 = inttoptr i64 %1536 to ptr
+  %1538 = load <4 x i64>, ptr %1537, align 8
+  %1539 = add i64 %1525, %1632
+  %1540 = inttoptr i64 %1539 to ptr
   %1541 = load <4 x i64>, ptr %1540, align 8
-  %1542 = inttoptr i64 %1642 to ptr
-  store <4 x i64> %1541, ptr %1542, align 8
-  %1543 = icmp ne <4 x i64> %1525, %1533
-  %1544 = icmp ne <4 x i64> %1528, %1536
-  %1545 = or <4 x i1> %1543, %1544
-  %1546 = icmp ne <4 x i64> %1531, %1539
+  %1542 = inttoptr i64 %1646 to ptr
+  %1543 = load <4 x i64>, ptr %1542, align 8
+  %1544 = inttoptr i64 %1644 to ptr
+  store <4 x i64> %1543, ptr %1544, align 8
+  %1545 = icmp ne <4 x i64> %1527, %1535
+  %1546 = icmp ne <4 x i64> %1530, %1538
   %1547 = or <4 x i1> %1545, %1546
-  %1548 = bitcast <4 x i1> %1547 to i4
-  %1549 = icmp ne i4 %1548, 0
-  %1550 = zext i1 %1549 to i64
-  %1551 = or i64 %1521, %1550
-  br label %1552
-1552:
-  %1553 = phi i64 [ %1519, %1510 ], [ %1509, %1507 ], [ %1551, %1520 ]
-  %1554 = phi i64 [ 0, %1510 ], [ 0, %1507 ], [ 4, %1520 ]
-  %1555 = icmp ne i64 %1553, 0
-  %1556 = zext i1 %1555 to i64
-  br i1 %1622, label %1565, label %1557
-1557:
-  %1558 = shl nuw nsw i64 %1554, 3
-  %1559 = add nsw i64 %1558, %1644
-  %1560 = add nsw i64 %1558, %1642
-  %1561 = inttoptr i64 %1559 to ptr
-  %1562 = load <2 x i64>, ptr %1561, align 8
-  %1563 = inttoptr i64 %1560 to ptr
-  store <2 x i64> %1562, ptr %1563, align 8
-  %1564 = or disjoint i64 %1554, 2
-  br label %1565
-1565:
-  %1566 = phi i64 [ %1564, %1557 ], [ %1554, %1552 ]
-  br i1 %1389, label %1574, label %1567
+  %1548 = icmp ne <4 x i64> %1533, %1541
+  %1549 = or <4 x i1> %1547, %1548
+  %1550 = bitcast <4 x i1> %1549 to i4
+  %1551 = icmp ne i4 %1550, 0
+  %1552 = zext i1 %1551 to i64
+  %1553 = or i64 %1523, %1552
+  br label %1554
+1554:
+  %1555 = phi i64 [ %1521, %1512 ], [ %1511, %1509 ], [ %1553, %1522 ]
+  %1556 = phi i64 [ 0, %1512 ], [ 0, %1509 ], [ 4, %1522 ]
+  %1557 = icmp ne i64 %1555, 0
+  %1558 = zext i1 %1557 to i64
+  br i1 %1624, label %1567, label %1559
+1559:
+  %1560 = shl nuw nsw i64 %1556, 3
+  %1561 = add nsw i64 %1560, %1646
+  %1562 = add nsw i64 %1560, %1644
+  %1563 = inttoptr i64 %1561 to ptr
+  %1564 = load <2 x i64>, ptr %1563, align 8
+  %1565 = inttoptr i64 %1562 to ptr
+  store <2 x i64> %1564, ptr %1565, align 8
+  %1566 = or disjoint i64 %1556, 2
+  br label %1567
 1567:
-  %1568 = shl nuw nsw i64 %1566, 3
-  %1569 = add i64 %1568, %1644
-  %1570 = inttoptr i64 %1569 to ptr
-  %1571 = load i64, ptr %1570, align 8
-  %1572 = add i64 %1568, %1642
-  %1573 = inttoptr i64 %1572 to ptr
-  store i64 %1571, ptr %1573, align 8
-  br label %1574
-1574:
-  %1575 = sub nsw i64 %1636, %1456
-  %1576 = shl nuw i64 %1556, %1575
-  %1577 = or i64 %1576, %1634
-  %1578 = icmp samesign ugt i64 %1635, 1
-  br i1 %1578, label %1633, label %1462
-1579:
-  %1580 = phi i64 [ %1696, %1688 ], [ %1454, %1462 ]
-  %1581 = phi i64 [ %1585, %1688 ], [ %1577, %1462 ]
-  %1582 = tail call i64 @llvm.cttz.i64(i64 %1581, i1 true)
-  %1583 = add nsw i64 %1582, %1456
-  %1584 = add nsw i64 %1581, -1
-  %1585 = and i64 %1584, %1581
-  %1586 = mul nsw i64 %1583, %1362
-  %1587 = add nsw i64 %1586, %130
-  br i1 %1389, label %1645, label %1588
-1588:
-  %1589 = add i64 %1587, %1390
-  %1590 = inttoptr i64 %1589 to ptr
-  %1591 = load i64, ptr %1590, align 8
-  %1592 = xor i64 %1591, -7046029254386353131
-  br label %1645
-1593:
-  %1594 = phi i64 [ %1366, %1368 ], [ %1596, %1612 ]
-  %1595 = phi i64 [ %681, %1368 ], [ %1597, %1612 ]
-  %1596 = add nsw i64 %1594, -1
-  %1597 = add i64 %1595, 1
-  %1598 = mul nsw i64 %1595, %1362
-  %1599 = add nsw i64 %1598, %1363
-  br i1 %1370, label %1380, label %1374
-1600:
-  %1601 = inttoptr i64 %1599 to ptr
-  %1602 = load <2 x i64>, ptr %1601, align 8
-  %1603 = inttoptr i64 %1384 to ptr
-  store <2 x i64> %1602, ptr %1603, align 8
-  br label %1604
-1604:
-  %1605 = phi i64 [ 16, %1600 ], [ 0, %1380 ]
-  br i1 %1370, label %1612, label %1606
+  %1568 = phi i64 [ %1566, %1559 ], [ %1556, %1554 ]
+  br i1 %1391, label %1576, label %1569
+1569:
+  %1570 = shl nuw nsw i64 %1568, 3
+  %1571 = add i64 %1570, %1646
+  %1572 = inttoptr i64 %1571 to ptr
+  %1573 = load i64, ptr %1572, align 8
+  %1574 = add i64 %1570, %1644
+  %1575 = inttoptr i64 %1574 to ptr
+  store i64 %1573, ptr %1575, align 8
+  br label %1576
+1576:
+  %1577 = sub nsw i64 %1638, %1458
+  %1578 = shl nuw i64 %1558, %1577
+  %1579 = or i64 %1578, %1636
+  %1580 = icmp samesign ugt i64 %1637, 1
+  br i1 %1580, label %1635, label %1464
+1581:
+  %1582 = phi i64 [ %1698, %1690 ], [ %1456, %1464 ]
+  %1583 = phi i64 [ %1587, %1690 ], [ %1579, %1464 ]
+  %1584 = tail call i64 @llvm.cttz.i64(i64 %1583, i1 true)
+  %1585 = add nsw i64 %1584, %1458
+  %1586 = add nsw i64 %1583, -1
+  %1587 = and i64 %1586, %1583
+  %1588 = mul nsw i64 %1585, %1364
+  %1589 = add nsw i64 %1588, %132
+  br i1 %1391, label %1647, label %1590
+1590:
+  %1591 = add i64 %1589, %1392
+  %1592 = inttoptr i64 %1591 to ptr
+  %1593 = load i64, ptr %1592, align 8
+  %1594 = xor i64 %1593, -7046029254386353131
+  br label %1647
+1595:
+  %1596 = phi i64 [ %1368, %1370 ], [ %1598, %1614 ]
+  %1597 = phi i64 [ %683, %1370 ], [ %1599, %1614 ]
+  %1598 = add nsw i64 %1596, -1
+  %1599 = add i64 %1597, 1
+  %1600 = mul nsw i64 %1597, %1364
+  %1601 = add nsw i64 %1600, %1365
+  br i1 %1372, label %1382, label %1376
+1602:
+  %1603 = inttoptr i64 %1601 to ptr
+  %1604 = load <2 x i64>, ptr %1603, align 8
+  %1605 = inttoptr i64 %1386 to ptr
+  store <2 x i64> %1604, ptr %1605, align 8
+  br label %1606
 1606:
-  %1607 = add i64 %1605, %1599
-  %1608 = inttoptr i64 %1607 to ptr
-  %1609 = load i64, ptr %1608, align 8
-  %1610 = add i64 %1605, %1384
-  %1611 = inttoptr i64 %1610 to ptr
-  store i64 %1609, ptr %1611, align 8
-  br label %1612
-1612:
-  %1613 = icmp samesign ugt i64 %1594, 1
-  br i1 %1613, label %1593, label %1385
+  %1607 = phi i64 [ 16, %1602 ], [ 0, %1382 ]
+  br i1 %1372, label %1614, label %1608
+1608:
+  %1609 = add i64 %1607, %1601
+  %1610 = inttoptr i64 %1609 to ptr
+  %1611 = load i64, ptr %1610, align 8
+  %1612 = add i64 %1607, %1386
+  %1613 = inttoptr i64 %1612 to ptr
+  store i64 %1611, ptr %1613, align 8
+  br label %1614
 1614:
-  %1615 = phi i64 [ 0, %1387 ], [ %1616, %1406 ]
-  %1616 = add nuw nsw i64 %1615, 1
-  %1617 = mul nsw i64 %1615, %1362
-  %1618 = add nsw i64 %1617, %130
-  br i1 %1389, label %1404, label %1400
-1619:
-  %1620 = icmp sgt i64 %433, 3
-  %1621 = and i64 %433, 2
-  %1622 = icmp eq i64 %1621, 0
-  %1623 = tail call i64 @llvm.usub.sat.i64(i64 %433, i64 12)
-  %1624 = icmp sgt i64 %1623, 0
-  %1625 = shl nsw i64 %1623, 3
-  %1626 = sub nsw i64 %433, %1623
-  %1627 = add nsw i64 %1626, -4
-  %1628 = shl i64 %1627, 2
-  %1629 = and i64 %1628, -8
-  %1630 = shl i64 %1627, 3
-  %1631 = icmp slt i64 %433, 4
-  %1632 = sub nsw i64 64, %1365
-  br label %1453
-1633:
-  %1634 = phi i64 [ %1577, %1574 ], [ 0, %1453 ]
-  %1635 = phi i64 [ %1637, %1574 ], [ %1460, %1453 ]
-  %1636 = phi i64 [ %1638, %1574 ], [ %1456, %1453 ]
-  %1637 = add nsw i64 %1635, -1
-  %1638 = add i64 %1636, 1
-  %1639 = shl i64 %1636, 3
-  %1640 = add i64 %1639, %683
-  %1641 = inttoptr i64 %1640 to ptr
-  %1642 = load i64, ptr %1641, align 8
-  %1643 = mul nsw i64 %1636, %1362
-  %1644 = add nsw i64 %1643, %130
-  br i1 %1620, label %1464, label %1498
-1645:
-  %1646 = phi i64 [ %1592, %1588 ], [ -7046029254386353131, %1579 ]
-  %1647 = lshr i64 %1646, 32
-  %1648 = xor i64 %1647, %1646
-  %1649 = mul i64 %1648, -2960836687051489901
-  %1650 = lshr i64 %1649, 32
-  %1651 = xor i64 %1650, %1649
-  %1652 = mul i64 %1651, -2960836687051489901
-  %1653 = lshr i64 %1652, 32
-  %1654 = xor i64 %1653, %1652
-  %1655 = or i64 %1654, 4294967296
-  %1656 = shl i64 %1580, 3
-  %1657 = add i64 %1656, %682
-  %1658 = inttoptr i64 %1657 to ptr
-  store i64 %1655, ptr %1658, align 8
-  %1659 = lshr i64 %1655, %1632
-  %1660 = shl nsw i64 %1659, 6
-  %1661 = add nsw i64 %1660, %1364
-  %1662 = inttoptr i64 %1661 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1662, i32 0, i32 3, i32 1)
-  %1663 = mul nsw i64 %1580, %1362
-  %1664 = add nsw i64 %1663, %130
-  br i1 %1631, label %1669, label %1665
-1665:
-  %1666 = inttoptr i64 %1587 to ptr
-  %1667 = load <4 x i64>, ptr %1666, align 8
-  %1668 = inttoptr i64 %1664 to ptr
-  store <4 x i64> %1667, ptr %1668, align 8
-  br label %1669
-1669:
-  %1670 = phi i64 [ 0, %1645 ], [ 4, %1665 ]
-  br i1 %1622, label %1679, label %1671
+  %1615 = icmp samesign ugt i64 %1596, 1
+  br i1 %1615, label %1595, label %1387
+1616:
+  %1617 = phi i64 [ 0, %1389 ], [ %1618, %1408 ]
+  %1618 = add nuw nsw i64 %1617, 1
+  %1619 = mul nsw i64 %1617, %1364
+  %1620 = add nsw i64 %1619, %132
+  br i1 %1391, label %1406, label %1402
+1621:
+  %1622 = icmp sgt i64 %435, 3
+  %1623 = and i64 %435, 2
+  %1624 = icmp eq i64 %1623, 0
+  %1625 = tail call i64 @llvm.usub.sat.i64(i64 %435, i64 12)
+  %1626 = icmp sgt i64 %1625, 0
+  %1627 = shl nsw i64 %1625, 3
+  %1628 = sub nsw i64 %435, %1625
+  %1629 = add nsw i64 %1628, -4
+  %1630 = shl i64 %1629, 2
+  %1631 = and i64 %1630, -8
+  %1632 = shl i64 %1629, 3
+  %1633 = icmp slt i64 %435, 4
+  %1634 = sub nsw i64 64, %1367
+  br label %1455
+1635:
+  %1636 = phi i64 [ %1579, %1576 ], [ 0, %1455 ]
+  %1637 = phi i64 [ %1639, %1576 ], [ %1462, %1455 ]
+  %1638 = phi i64 [ %1640, %1576 ], [ %1458, %1455 ]
+  %1639 = add nsw i64 %1637, -1
+  %1640 = add i64 %1638, 1
+  %1641 = shl i64 %1638, 3
+  %1642 = add i64 %1641, %685
+  %1643 = inttoptr i64 %1642 to ptr
+  %1644 = load i64, ptr %1643, align 8
+  %1645 = mul nsw i64 %1638, %1364
+  %1646 = add nsw i64 %1645, %132
+  br i1 %1622, label %1466, label %1500
+1647:
+  %1648 = phi i64 [ %1594, %1590 ], [ -7046029254386353131, %1581 ]
+  %1649 = lshr i64 %1648, 32
+  %1650 = xor i64 %1649, %1648
+  %1651 = mul i64 %1650, -2960836687051489901
+  %1652 = lshr i64 %1651, 32
+  %1653 = xor i64 %1652, %1651
+  %1654 = mul i64 %1653, -2960836687051489901
+  %1655 = lshr i64 %1654, 32
+  %1656 = xor i64 %1655, %1654
+  %1657 = or i64 %1656, 4294967296
+  %1658 = shl i64 %1582, 3
+  %1659 = add i64 %1658, %684
+  %1660 = inttoptr i64 %1659 to ptr
+  store i64 %1657, ptr %1660, align 8
+  %1661 = lshr i64 %1657, %1634
+  %1662 = shl nsw i64 %1661, 6
+  %1663 = add nsw i64 %1662, %1366
+  %1664 = inttoptr i64 %1663 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1664, i32 0, i32 3, i32 1)
+  %1665 = mul nsw i64 %1582, %1364
+  %1666 = add nsw i64 %1665, %132
+  br i1 %1633, label %1671, label %1667
+1667:
+  %1668 = inttoptr i64 %1589 to ptr
+  %1669 = load <4 x i64>, ptr %1668, align 8
+  %1670 = inttoptr i64 %1666 to ptr
+  store <4 x i64> %1669, ptr %1670, align 8
+  br label %1671
 1671:
-  %1672 = shl nuw nsw i64 %1670, 3
-  %1673 = add nsw i64 %1672, %1587
-  %1674 = add nsw i64 %1672, %1664
-  %1675 = inttoptr i64 %1673 to ptr
-  %1676 = load <2 x i64>, ptr %1675, align 8
-  %1677 = inttoptr i64 %1674 to ptr
-  store <2 x i64> %1676, ptr %1677, align 8
-  %1678 = or disjoint i64 %1670, 2
-  br label %1679
-1679:
-  %1680 = phi i64 [ %1678, %1671 ], [ %1670, %1669 ]
-  br i1 %1389, label %1688, label %1681
+  %1672 = phi i64 [ 0, %1647 ], [ 4, %1667 ]
+  br i1 %1624, label %1681, label %1673
+1673:
+  %1674 = shl nuw nsw i64 %1672, 3
+  %1675 = add nsw i64 %1674, %1589
+  %1676 = add nsw i64 %1674, %1666
+  %1677 = inttoptr i64 %1675 to ptr
+  %1678 = load <2 x i64>, ptr %1677, align 8
+  %1679 = inttoptr i64 %1676 to ptr
+  store <2 x i64> %1678, ptr %1679, align 8
+  %1680 = or disjoint i64 %1672, 2
+  br label %1681
 1681:
-  %1682 = shl nuw nsw i64 %1680, 3
-  %1683 = add i64 %1682, %1587
-  %1684 = inttoptr i64 %1683 to ptr
-  %1685 = load i64, ptr %1684, align 8
-  %1686 = add i64 %1682, %1664
-  %1687 = inttoptr i64 %1686 to ptr
-  store i64 %1685, ptr %1687, align 8
-  br label %1688
-1688:
-  %1689 = shl i64 %1583, 2
-  %1690 = add i64 %1689, %131
-  %1691 = inttoptr i64 %1690 to ptr
-  %1692 = load i32, ptr %1691, align 4
-  %1693 = shl i64 %1580, 2
-  %1694 = add i64 %1693, %131
-  %1695 = inttoptr i64 %1694 to ptr
-  store i32 %1692, ptr %1695, align 4
-  %1696 = add nsw i64 %1580, 1
-  %1697 = icmp eq i64 %1585, 0
-  br i1 %1697, label %1450, label %1579
-1698:
-  %1699 = phi i64 [ 0, %1385 ], [ %818, %817 ], [ %430, %449 ], [ %695, %694 ], [ %981, %980 ], [ 0, %770 ], [ 0, %692 ], [ 0, %930 ], [ 0, %815 ], [ 0, %1109 ], [ 0, %978 ], [ 0, %1240 ], [ 0, %1203 ], [ %430, %455 ], [ 0, %1443 ], [ %430, %661 ], [ %1451, %1450 ], [ %1248, %1247 ]
-  store i64 %1699, ptr %28, align 8
-  store i64 %432, ptr %5, align 8
-  %1700 = load i64, ptr %7, align 8
-  %1701 = sub nsw i64 %1700, %428
-  store i64 %1701, ptr %7, align 8
-  %1702 = load i64, ptr %37, align 8
-  %1703 = add nsw i64 %1702, %429
-  store i64 %1703, ptr %37, align 8
-  br label %1743
-1704:
-  %1705 = phi i64 [ %1713, %1704 ], [ 4, %351 ]
-  %1706 = phi i64 [ %1705, %1704 ], [ 0, %351 ]
-  %1707 = shl nsw i64 %1706, 3
-  %1708 = add nsw i64 %1707, %159
-  %1709 = add nsw i64 %1707, %358
-  %1710 = inttoptr i64 %1708 to ptr
-  %1711 = load <4 x i64>, ptr %1710, align 8
-  %1712 = inttoptr i64 %1709 to ptr
-  store <4 x i64> %1711, ptr %1712, align 8
-  %1713 = add nuw nsw i64 %1705, 4
-  %1714 = icmp sgt i64 %1713, %339
-  br i1 %1714, label %1715, label %1704
-1715:
-  %1716 = phi i64 [ 0, %351 ], [ %1705, %1704 ]
-  %1717 = and i64 %339, 2
-  %1718 = icmp eq i64 %1717, 0
-  br i1 %1718, label %1727, label %1719
-1719:
-  %1720 = shl nsw i64 %1716, 3
-  %1721 = add nsw i64 %1720, %159
-  %1722 = add nsw i64 %1720, %358
-  %1723 = inttoptr i64 %1721 to ptr
-  %1724 = load <2 x i64>, ptr %1723, align 8
-  %1725 = inttoptr i64 %1722 to ptr
-  store <2 x i64> %1724, ptr %1725, align 8
-  %1726 = or disjoint i64 %1716, 2
-  br label %1727
-1727:
-  %1728 = phi i64 [ %1726, %1719 ], [ %1716, %1715 ]
-  br i1 %341, label %1736, label %1729
+  %1682 = phi i64 [ %1680, %1673 ], [ %1672, %1671 ]
+  br i1 %1391, label %1690, label %1683
+1683:
+  %1684 = shl nuw nsw i64 %1682, 3
+  %1685 = add i64 %1684, %1589
+  %1686 = inttoptr i64 %1685 to ptr
+  %1687 = load i64, ptr %1686, align 8
+  %1688 = add i64 %1684, %1666
+  %1689 = inttoptr i64 %1688 to ptr
+  store i64 %1687, ptr %1689, align 8
+  br label %1690
+1690:
+  %1691 = shl i64 %1585, 2
+  %1692 = add i64 %1691, %133
+  %1693 = inttoptr i64 %1692 to ptr
+  %1694 = load i32, ptr %1693, align 4
+  %1695 = shl i64 %1582, 2
+  %1696 = add i64 %1695, %133
+  %1697 = inttoptr i64 %1696 to ptr
+  store i32 %1694, ptr %1697, align 4
+  %1698 = add nsw i64 %1582, 1
+  %1699 = icmp eq i64 %1587, 0
+  br i1 %1699, label %1452, label %1581
+1700:
+  %1701 = phi i64 [ 0, %1387 ], [ %820, %819 ], [ %432, %451 ], [ %697, %696 ], [ %983, %982 ], [ 0, %772 ], [ 0, %694 ], [ 0, %932 ], [ 0, %817 ], [ 0, %1111 ], [ 0, %980 ], [ 0, %1242 ], [ 0, %1205 ], [ %432, %457 ], [ 0, %1445 ], [ %432, %663 ], [ %1453, %1452 ], [ %1250, %1249 ]
+  store i64 %1701, ptr %28, align 8
+  store i64 %434, ptr %5, align 8
+  %1702 = load i64, ptr %7, align 8
+  %1703 = sub nsw i64 %1702, %430
+  store i64 %1703, ptr %7, align 8
+  %1704 = load i64, ptr %37, align 8
+  %1705 = add nsw i64 %1704, %431
+  store i64 %1705, ptr %37, align 8
+  br label %1745
+1706:
+  %1707 = phi i64 [ %1715, %1706 ], [ 4, %353 ]
+  %1708 = phi i64 [ %1707, %1706 ], [ 0, %353 ]
+  %1709 = shl nsw i64 %1708, 3
+  %1710 = add nsw i64 %1709, %161
+  %1711 = add nsw i64 %1709, %360
+  %1712 = inttoptr i64 %1710 to ptr
+  %1713 = load <4 x i64>, ptr %1712, align 8
+  %1714 = inttoptr i64 %1711 to ptr
+  store <4 x i64> %1713, ptr %1714, align 8
+  %1715 = add nuw nsw i64 %1707, 4
+  %1716 = icmp sgt i64 %1715, %341
+  br i1 %1716, label %1717, label %1706
+1717:
+  %1718 = phi i64 [ 0, %353 ], [ %1707, %1706 ]
+  %1719 = and i64 %341, 2
+  %1720 = icmp eq i64 %1719, 0
+  br i1 %1720, label %1729, label %1721
+1721:
+  %1722 = shl nsw i64 %1718, 3
+  %1723 = add nsw i64 %1722, %161
+  %1724 = add nsw i64 %1722, %360
+  %1725 = inttoptr i64 %1723 to ptr
+  %1726 = load <2 x i64>, ptr %1725, align 8
+  %1727 = inttoptr i64 %1724 to ptr
+  store <2 x i64> %1726, ptr %1727, align 8
+  %1728 = or disjoint i64 %1718, 2
+  br label %1729
 1729:
-  %1730 = shl i64 %1728, 3
-  %1731 = add i64 %1730, %159
-  %1732 = inttoptr i64 %1731 to ptr
-  %1733 = load i64, ptr %1732, align 8
-  %1734 = add i64 %1730, %358
-  %1735 = inttoptr i64 %1734 to ptr
-  store i64 %1733, ptr %1735, align 8
-  br label %1736
-1736:
-  store i64 0, ptr %3, align 8
-  call fastcc void @1(ptr %3, ptr nonnull %0, i64 %161, i64 %163)
-  %1737 = load i64, ptr %3, align 8
-  br label %394
+  %1730 = phi i64 [ %1728, %1721 ], [ %1718, %1717 ]
+  br i1 %343, label %1738, label %1731
+1731:
+  %1732 = shl i64 %1730, 3
+  %1733 = add i64 %1732, %161
+  %1734 = inttoptr i64 %1733 to ptr
+  %1735 = load i64, ptr %1734, align 8
+  %1736 = add i64 %1732, %360
+  %1737 = inttoptr i64 %1736 to ptr
+  store i64 %1735, ptr %1737, align 8
+  br label %1738
 1738:
-  %1739 = load i64, ptr %8, align 8
-  %1740 = inttoptr i64 %1739 to ptr
-  %1741 = load i64, ptr %1740, align 8
-  %1742 = icmp eq i64 %1741, 0
-  br i1 %1742, label %144, label %426
-1743:
-  %1744 = phi i64 [ %1699, %1698 ], [ 0, %426 ]
-  %1745 = phi i64 [ %431, %1698 ], [ 1, %426 ]
-  %1746 = load i64, ptr %17, align 8
-  %1747 = load i64, ptr %18, align 8
+  store i64 0, ptr %3, align 8
+  call fastcc void @canonise_1(ptr %3, ptr nonnull %0, i64 %163, i64 %165)
+  %1739 = load i64, ptr %3, align 8
+  br label %396
+1740:
+  %1741 = load i64, ptr %8, align 8
+  %1742 = inttoptr i64 %1741 to ptr
+  %1743 = load i64, ptr %1742, align 8
+  %1744 = icmp eq i64 %1743, 0
+  br i1 %1744, label %146, label %428
+1745:
+  %1746 = phi i64 [ %1701, %1700 ], [ 0, %428 ]
+  %1747 = phi i64 [ %433, %1700 ], [ 1, %428 ]
+  %1748 = load i64, ptr %17, align 8
+  %1749 = load i64, ptr %18, align 8
   store ptr null, ptr %4, align 8
-  call fastcc void @0(ptr %4, ptr nonnull %0, i64 %1746, i64 %1747, i64 %1744)
-  %1748 = load i64, ptr %30, align 8
-  %1749 = icmp eq i64 %1748, 0
-  br i1 %1749, label %1981, label %1750
-1750:
-  %1751 = load i64, ptr %5, align 8
-  %1752 = load i64, ptr %28, align 8
-  %1753 = inttoptr i64 %1748 to ptr
-  %1754 = load i64, ptr %1753, align 8
-  %1755 = add i64 %1748, 128
-  %1756 = inttoptr i64 %1755 to ptr
-  %1757 = atomicrmw add ptr %1756, i64 %1752 acq_rel, align 8
-  %1758 = add nsw i64 %1757, %1752
-  %1759 = sub nsw i64 %1751, %1754
-  %1760 = tail call i64 @llvm.smax.i64(i64 %1759, i64 %1758)
-  %1761 = add i64 %1748, 8
-  %1762 = inttoptr i64 %1761 to ptr
-  %1763 = load i64, ptr %1762, align 8
-  %1764 = icmp sgt i64 %1760, %1763
-  br i1 %1764, label %1981, label %1765
-1765:
-  %1766 = sub i64 %1751, %47
-  %1767 = icmp slt i64 %1766, 1
-  br i1 %1767, label %1956, label %1768
-1768:
-  %1769 = add i64 %1748, 16
-  %1770 = inttoptr i64 %1769 to ptr
-  %1771 = add i64 %1748, 24
+  call fastcc void @insert_batch_0(ptr %4, ptr nonnull %0, i64 %1748, i64 %1749, i64 %1746)
+  %1750 = load i64, ptr %30, align 8
+  %1751 = icmp eq i64 %1750, 0
+  br i1 %1751, label %2175, label %1752
+1752:
+  %1753 = load i64, ptr %5, align 8
+  %1754 = load i64, ptr %28, align 8
+  %1755 = inttoptr i64 %1750 to ptr
+  %1756 = load i64, ptr %1755, align 8
+  %1757 = add i64 %1750, 128
+  %1758 = inttoptr i64 %1757 to ptr
+  %1759 = atomicrmw add ptr %1758, i64 %1754 acq_rel, align 8
+  %1760 = add nsw i64 %1759, %1754
+  %1761 = sub nsw i64 %1753, %1756
+  %1762 = tail call i64 @llvm.smax.i64(i64 %1761, i64 %1760)
+  %1763 = add i64 %1750, 8
+  %1764 = inttoptr i64 %1763 to ptr
+  %1765 = load i64, ptr %1764, align 8
+  %1766 = icmp sgt i64 %1762, %1765
+  br i1 %1766, label %2175, label %1767
+1767:
+  %1768 = sub i64 %1753, %49
+  %1769 = icmp slt i64 %1768, 1
+  br i1 %1769, label %2155, label %1770
+1770:
+  %1771 = add i64 %1750, 16
   %1772 = inttoptr i64 %1771 to ptr
-  %1773 = add i64 %1748, 32
+  %1773 = add i64 %1750, 24
   %1774 = inttoptr i64 %1773 to ptr
-  br label %1960
-1775:
-  %1776 = phi i64 [ %1979, %1968 ], [ %1961, %1960 ]
-  %1777 = phi i64 [ %1978, %1968 ], [ %1962, %1960 ]
-  %1778 = load i64, ptr %18, align 8
-  %1779 = shl i64 %1776, 2
-  %1780 = add i64 %1778, %1779
-  %1781 = inttoptr i64 %1780 to ptr
-  %1782 = load i32, ptr %1781, align 4
-  %1783 = zext i32 %1782 to i64
-  %1784 = icmp eq i64 %1964, %1783
-  br i1 %1784, label %1785, label %1941
-1785:
-  %1786 = load i64, ptr %17, align 8
-  %1787 = load i64, ptr %0, align 8
-  %1788 = shl i64 %1776, 3
-  %1789 = mul i64 %1787, %1788
-  %1790 = add nsw i64 %1789, %1786
-  %1791 = load i64, ptr %32, align 8
-  %1792 = add i64 %1791, %1788
-  %1793 = inttoptr i64 %1792 to ptr
-  %1794 = load i64, ptr %1793, align 8
-  %1795 = load i64, ptr %38, align 8
-  %1796 = add i64 %1795, %1788
-  %1797 = inttoptr i64 %1796 to ptr
-  %1798 = load i64, ptr %1797, align 8
+  %1775 = add i64 %1750, 32
+  %1776 = inttoptr i64 %1775 to ptr
+  br label %2159
+1777:
+  %1778 = phi i64 [ %2138, %2135 ], [ %2160, %2159 ]
+  %1779 = phi i64 [ %2137, %2135 ], [ %2161, %2159 ]
+  %1780 = load i64, ptr %18, align 8
+  %1781 = shl i64 %1778, 2
+  %1782 = add i64 %1780, %1781
+  %1783 = inttoptr i64 %1782 to ptr
+  %1784 = load i32, ptr %1783, align 4
+  %1785 = zext i32 %1784 to i64
+  %1786 = icmp eq i64 %2163, %1785
+  br i1 %1786, label %1787, label %2140
+1787:
+  %1788 = load i64, ptr %17, align 8
+  %1789 = load i64, ptr %0, align 8
+  %1790 = shl i64 %1778, 3
+  %1791 = mul i64 %1789, %1790
+  %1792 = add nsw i64 %1791, %1788
+  %1793 = load i64, ptr %32, align 8
+  %1794 = add i64 %1793, %1790
+  %1795 = inttoptr i64 %1794 to ptr
+  %1796 = load i64, ptr %1795, align 8
+  %1797 = load i64, ptr %38, align 8
+  %1798 = add i64 %1797, %1790
   %1799 = inttoptr i64 %1798 to ptr
-  %1800 = load atomic i64, ptr %1799 acquire, align 8
-  %1801 = and i64 %1800, 4294967295
-  %1802 = icmp eq i64 %1801, 0
-  br i1 %1802, label %1968, label %1803
-1803:
-  %1804 = inttoptr i64 %1790 to ptr
-  br label %1805
-1805:
-  %1806 = phi i64 [ %1801, %1803 ], [ %1840, %1829 ]
-  %1807 = phi i64 [ %1800, %1803 ], [ %1839, %1829 ]
-  %1808 = phi i64 [ %1798, %1803 ], [ %1837, %1829 ]
-  %1809 = xor i64 %1807, %1794
-  %1810 = icmp ult i64 %1809, 4294967296
-  br i1 %1810, label %1811, label %1829
+  %1800 = load i64, ptr %1799, align 8
+  %1801 = load i64, ptr %33, align 8
+  %1802 = add i64 %1801, %1790
+  %1803 = inttoptr i64 %1802 to ptr
+  %1804 = load i64, ptr %1803, align 8
+  %1805 = icmp eq i64 %1804, %1792
+  %1806 = inttoptr i64 %1800 to ptr
+  br i1 %1805, label %1813, label %1807
+1807:
+  %1808 = load atomic i64, ptr %1806 acquire, align 8
+  %1809 = and i64 %1808, 4294967295
+  %1810 = icmp eq i64 %1809, 0
+  br i1 %1810, label %2167, label %1811
 1811:
-  %1812 = load i64, ptr %0, align 8
-  %1813 = shl nsw i64 %1812, 3
-  %1814 = icmp samesign ult i64 %1806, 4026531841
-  br i1 %1814, label %1815, label %1820
-1815:
-  %1816 = load i64, ptr %19, align 8
-  %1817 = add nsw i64 %1806, -1
-  %1818 = mul nsw i64 %1813, %1817
-  %1819 = add nsw i64 %1816, %1818
-  br label %1825
-1820:
-  %1821 = add nsw i64 %1806, -4026531841
-  %1822 = add nsw i64 %1813, 8
-  %1823 = mul nsw i64 %1822, %1821
-  %1824 = add nsw i64 %1823, 8
-  br label %1825
+  %1812 = inttoptr i64 %1792 to ptr
+  br label %1816
+1813:
+  %1814 = load i32, ptr %1806, align 4
+  %1815 = zext i32 %1814 to i64
+  br label %2167
+1816:
+  %1817 = phi i64 [ %1809, %1811 ], [ %1915, %1904 ]
+  %1818 = phi i64 [ %1808, %1811 ], [ %1914, %1904 ]
+  %1819 = phi i64 [ %1800, %1811 ], [ %1912, %1904 ]
+  %1820 = xor i64 %1818, %1796
+  %1821 = icmp ult i64 %1820, 4294967296
+  br i1 %1821, label %1822, label %1904
+1822:
+  %1823 = load i64, ptr %39, align 8
+  %1824 = icmp sgt i64 %1817, %1823
+  br i1 %1824, label %1886, label %1825
 1825:
-  %1826 = phi i64 [ %1819, %1815 ], [ %1824, %1820 ]
-  %1827 = load i64, ptr %29, align 8
-  %1828 = icmp sgt i64 %1827, 3
-  br i1 %1828, label %1842, label %1913
-1829:
-  %1830 = load i64, ptr %35, align 8
-  %1831 = add nsw i64 %1808, 8
-  %1832 = sub i64 %1831, %1830
-  %1833 = load i64, ptr %36, align 8
-  %1834 = shl i64 64, %1833
-  %1835 = add nsw i64 %1834, -1
-  %1836 = and i64 %1835, %1832
-  %1837 = add nsw i64 %1836, %1830
+  %1826 = load i64, ptr %40, align 8
+  %1827 = add nsw i64 %1817, -1
+  %1828 = load i64, ptr %29, align 8
+  %1829 = inttoptr i64 %1826 to ptr
+  %1830 = load i64, ptr %1829, align 8
+  %1831 = lshr i64 %1827, %1830
+  %1832 = shl nuw nsw i64 %1831, 3
+  %1833 = add i64 %1826, 16
+  %1834 = add i64 %1833, %1832
+  %1835 = inttoptr i64 %1834 to ptr
+  %1836 = load i64, ptr %1835, align 8
+  %1837 = add i64 %1836, 8
   %1838 = inttoptr i64 %1837 to ptr
-  %1839 = load atomic i64, ptr %1838 acquire, align 8
-  %1840 = and i64 %1839, 4294967295
-  %1841 = icmp eq i64 %1840, 0
-  br i1 %1841, label %1968, label %1805
-1842:
-  %1843 = tail call i64 @llvm.usub.sat.i64(i64 %1827, i64 12)
-  %1844 = icmp samesign ult i64 %1827, 13
-  br i1 %1844, label %1878, label %1845
-1845:
-  %1846 = phi i64 [ %1875, %1845 ], [ 0, %1842 ]
-  %1847 = phi i64 [ %1876, %1845 ], [ 0, %1842 ]
-  %1848 = shl nsw i64 %1847, 3
-  %1849 = add nsw i64 %1848, %1826
-  %1850 = add nsw i64 %1848, %1790
-  %1851 = inttoptr i64 %1849 to ptr
-  %1852 = load <4 x i64>, ptr %1851, align 8
-  %1853 = add i64 %1849, 32
-  %1854 = inttoptr i64 %1853 to ptr
-  %1855 = load <4 x i64>, ptr %1854, align 8
-  %1856 = add i64 %1849, 64
+  %1839 = load i64, ptr %1838, align 8
+  %1840 = add nsw i64 %1839, %1836
+  %1841 = shl nsw i64 -1, %1830
+  %1842 = xor i64 %1841, -1
+  %1843 = and i64 %1827, %1842
+  %1844 = inttoptr i64 %1836 to ptr
+  %1845 = load i64, ptr %1844, align 8
+  %1846 = mul nsw i64 %1845, %1843
+  %1847 = add nsw i64 %1840, %1846
+  %1848 = icmp slt i64 %1828, 1
+  br i1 %1848, label %2167, label %1849
+1849:
+  %1850 = add i64 %1836, 16
+  br label %1851
+1851:
+  %1852 = phi i64 [ 0, %1849 ], [ %1882, %1851 ]
+  %1853 = phi i64 [ 0, %1849 ], [ %1854, %1851 ]
+  %1854 = add nuw nsw i64 %1853, 1
+  %1855 = shl i64 %1853, 3
+  %1856 = add i64 %1850, %1855
   %1857 = inttoptr i64 %1856 to ptr
-  %1858 = load <4 x i64>, ptr %1857, align 8
-  %1859 = inttoptr i64 %1850 to ptr
-  %1860 = load <4 x i64>, ptr %1859, align 8
-  %1861 = add i64 %1850, 32
-  %1862 = inttoptr i64 %1861 to ptr
-  %1863 = load <4 x i64>, ptr %1862, align 8
-  %1864 = add i64 %1850, 64
-  %1865 = inttoptr i64 %1864 to ptr
-  %1866 = load <4 x i64>, ptr %1865, align 8
-  %1867 = icmp ne <4 x i64> %1852, %1860
-  %1868 = icmp ne <4 x i64> %1855, %1863
-  %1869 = or <4 x i1> %1867, %1868
-  %1870 = icmp ne <4 x i64> %1858, %1866
-  %1871 = or <4 x i1> %1869, %1870
-  %1872 = bitcast <4 x i1> %1871 to i4
-  %1873 = icmp ne i4 %1872, 0
-  %1874 = zext i1 %1873 to i64
-  %1875 = or i64 %1846, %1874
-  %1876 = add nuw nsw i64 %1847, 12
-  %1877 = icmp slt i64 %1876, %1843
-  br i1 %1877, label %1845, label %1878
-1878:
-  %1879 = phi i64 [ 0, %1842 ], [ %1875, %1845 ]
-  %1880 = shl nsw i64 %1843, 3
-  %1881 = add nsw i64 %1880, %1826
-  %1882 = add nsw i64 %1880, %1790
-  %1883 = sub nsw i64 %1827, %1843
-  %1884 = add nsw i64 %1883, -4
-  %1885 = inttoptr i64 %1881 to ptr
-  %1886 = load <4 x i64>, ptr %1885, align 8
-  %1887 = shl i64 %1884, 2
-  %1888 = and i64 %1887, -8
-  %1889 = add i64 %1888, %1881
-  %1890 = inttoptr i64 %1889 to ptr
-  %1891 = load <4 x i64>, ptr %1890, align 8
-  %1892 = shl i64 %1884, 3
-  %1893 = add i64 %1892, %1881
-  %1894 = inttoptr i64 %1893 to ptr
-  %1895 = load <4 x i64>, ptr %1894, align 8
-  %1896 = inttoptr i64 %1882 to ptr
-  %1897 = load <4 x i64>, ptr %1896, align 8
-  %1898 = add i64 %1888, %1882
-  %1899 = inttoptr i64 %1898 to ptr
-  %1900 = load <4 x i64>, ptr %1899, align 8
-  %1901 = add i64 %1892, %1882
-  %1902 = inttoptr i64 %1901 to ptr
-  %1903 = load <4 x i64>, ptr %1902, align 8
-  %1904 = icmp ne <4 x i64> %1886, %1897
-  %1905 = icmp ne <4 x i64> %1891, %1900
-  %1906 = or <4 x i1> %1904, %1905
-  %1907 = icmp ne <4 x i64> %1895, %1903
-  %1908 = or <4 x i1> %1906, %1907
-  %1909 = bitcast <4 x i1> %1908 to i4
-  %1910 = icmp ne i4 %1909, 0
-  %1911 = zext i1 %1910 to i64
-  %1912 = or i64 %1879, %1911
-  br label %1938
-1913:
-  %1914 = and i64 %1827, 2
-  %1915 = icmp eq i64 %1914, 0
-  br i1 %1915, label %1923, label %1916
-1916:
-  %1917 = inttoptr i64 %1826 to ptr
-  %1918 = load <2 x i64>, ptr %1917, align 8
-  %1919 = load <2 x i64>, ptr %1804, align 8
-  %1920 = icmp ne <2 x i64> %1918, %1919
-  %1921 = bitcast <2 x i1> %1920 to i2
-  %1922 = zext i2 %1921 to i64
-  br label %1923
-1923:
-  %1924 = phi i64 [ 16, %1916 ], [ 0, %1913 ]
-  %1925 = phi i64 [ %1922, %1916 ], [ 0, %1913 ]
-  %1926 = and i64 %1827, 1
-  %1927 = icmp eq i64 %1926, 0
-  br i1 %1927, label %1938, label %1928
-1928:
-  %1929 = add i64 %1924, %1826
-  %1930 = inttoptr i64 %1929 to ptr
-  %1931 = load i64, ptr %1930, align 8
-  %1932 = add i64 %1924, %1790
-  %1933 = inttoptr i64 %1932 to ptr
-  %1934 = load i64, ptr %1933, align 8
-  %1935 = icmp ne i64 %1931, %1934
-  %1936 = zext i1 %1935 to i64
-  %1937 = or i64 %1925, %1936
-  br label %1938
-1938:
-  %1939 = phi i64 [ %1912, %1878 ], [ %1937, %1928 ], [ %1925, %1923 ]
-  %1940 = icmp eq i64 %1939, 0
-  br i1 %1940, label %1968, label %1829
-1941:
-  %1942 = phi i64 [ %1962, %1960 ], [ %1777, %1775 ], [ %1978, %1968 ]
-  %1943 = phi i64 [ %1961, %1960 ], [ %1776, %1775 ], [ %1752, %1968 ]
-  %1944 = load i64, ptr %1772, align 8
-  %1945 = sub nsw i64 %1964, %1754
-  %1946 = trunc i64 %1962 to i32
-  %1947 = shl i64 %1945, 2
-  %1948 = add i64 %1944, %1947
-  %1949 = inttoptr i64 %1948 to ptr
-  store i32 %1946, ptr %1949, align 4
-  %1950 = load i64, ptr %1774, align 8
-  %1951 = sub nsw i64 %1942, %1962
-  %1952 = trunc i64 %1951 to i32
-  %1953 = add i64 %1950, %1947
-  %1954 = inttoptr i64 %1953 to ptr
-  store i32 %1952, ptr %1954, align 4
-  %1955 = icmp sgt i64 %1963, 1
-  br i1 %1955, label %1960, label %1956
-1956:
-  %1957 = add i64 %1748, 136
-  %1958 = inttoptr i64 %1957 to ptr
-  %1959 = atomicrmw add ptr %1958, i64 %1766 acq_rel, align 8
-  br label %1981
-1960:
-  %1961 = phi i64 [ 0, %1768 ], [ %1943, %1941 ]
-  %1962 = phi i64 [ %1757, %1768 ], [ %1942, %1941 ]
-  %1963 = phi i64 [ %1766, %1768 ], [ %1965, %1941 ]
-  %1964 = phi i64 [ %47, %1768 ], [ %1966, %1941 ]
-  %1965 = add nsw i64 %1963, -1
-  %1966 = add i64 %1964, 1
-  %1967 = icmp slt i64 %1961, %1752
-  br i1 %1967, label %1775, label %1941
-1968:
-  %1969 = phi i64 [ %1800, %1785 ], [ %1839, %1829 ], [ %1807, %1938 ]
-  %1970 = phi i64 [ 0, %1785 ], [ 0, %1829 ], [ %1806, %1938 ]
-  %1971 = load i64, ptr %1770, align 8
-  %1972 = trunc i64 %1969 to i32
-  %1973 = shl i64 %1777, 2
-  %1974 = add i64 %1971, %1973
-  %1975 = inttoptr i64 %1974 to ptr
-  store i32 %1972, ptr %1975, align 4
-  %1976 = icmp ne i64 %1970, %1966
-  %1977 = zext i1 %1976 to i64
-  %1978 = add nsw i64 %1777, %1977
-  %1979 = add i64 %1776, 1
-  %1980 = icmp eq i64 %1979, %1752
-  br i1 %1980, label %1941, label %1775
-1981:
-  %1982 = load i64, ptr %39, align 8
-  %1983 = icmp eq i64 %1982, 0
-  br i1 %1983, label %1984, label %1987
-1984:
-  %1985 = phi i64 [ 0, %96 ], [ %1745, %1981 ]
-  %1986 = icmp eq i64 %1985, 0
-  br i1 %1986, label %46, label %1987
-1987:
-  %1988 = phi i64 [ %1985, %1984 ], [ 2, %50 ], [ 2, %55 ], [ 2, %60 ], [ 2, %64 ], [ 2, %67 ], [ 3, %115 ], [ 1, %107 ], [ 5, %1981 ], [ 1, %110 ]
-  ret i64 %1988
+  %1858 = load i64, ptr %1857, align 8
+  %1859 = and i64 %1858, 15
+  %1860 = lshr i64 %1858, 4
+  %1861 = shl nsw i64 -1, %1859
+  %1862 = xor i64 %1861, -1
+  %1863 = ashr i64 %1858, 29
+  %1864 = and i64 %1863, -8
+  %1865 = add nsw i64 %1864, %1836
+  %1866 = lshr i64 %1858, 7
+  %1867 = and i64 %1866, 33554431
+  %1868 = add nsw i64 %1847, %1867
+  %1869 = inttoptr i64 %1868 to ptr
+  %1870 = load i64, ptr %1869, align 1
+  %1871 = and i64 %1860, 7
+  %1872 = ashr i64 %1870, %1871
+  %1873 = and i64 %1872, %1862
+  %1874 = shl nuw nsw i64 %1873, 3
+  %1875 = add i64 %1865, %1874
+  %1876 = inttoptr i64 %1875 to ptr
+  %1877 = load i64, ptr %1876, align 8
+  %1878 = add i64 %1855, %1792
+  %1879 = inttoptr i64 %1878 to ptr
+  %1880 = load i64, ptr %1879, align 8
+  %1881 = xor i64 %1880, %1877
+  %1882 = or i64 %1881, %1852
+  %1883 = icmp eq i64 %1854, %1828
+  br i1 %1883, label %1884, label %1851
+1884:
+  %1885 = icmp eq i64 %1882, 0
+  br i1 %1885, label %2167, label %1904
+1886:
+  %1887 = load i64, ptr %0, align 8
+  %1888 = shl nsw i64 %1887, 3
+  %1889 = icmp samesign ult i64 %1817, 4026531841
+  br i1 %1889, label %1890, label %1895
+1890:
+  %1891 = load i64, ptr %19, align 8
+  %1892 = add nsw i64 %1817, -1
+  %1893 = mul nsw i64 %1888, %1892
+  %1894 = add nsw i64 %1891, %1893
+  br label %1900
+1895:
+  %1896 = add nsw i64 %1817, -4026531841
+  %1897 = add nsw i64 %1888, 8
+  %1898 = mul nsw i64 %1897, %1896
+  %1899 = add nsw i64 %1898, 8
+  br label %1900
+1900:
+  %1901 = phi i64 [ %1894, %1890 ], [ %1899, %1895 ]
+  %1902 = load i64, ptr %29, align 8
+  %1903 = icmp sgt i64 %1902, 3
+  br i1 %1903, label %1917, label %1988
+1904:
+  %1905 = load i64, ptr %35, align 8
+  %1906 = add nsw i64 %1819, 8
+  %1907 = sub i64 %1906, %1905
+  %1908 = load i64, ptr %36, align 8
+  %1909 = shl i64 64, %1908
+  %1910 = add nsw i64 %1909, -1
+  %1911 = and i64 %1910, %1907
+  %1912 = add nsw i64 %1911, %1905
+  %1913 = inttoptr i64 %1912 to ptr
+  %1914 = load atomic i64, ptr %1913 acquire, align 8
+  %1915 = and i64 %1914, 4294967295
+  %1916 = icmp eq i64 %1915, 0
+  br i1 %1916, label %2167, label %1816
+1917:
+  %1918 = tail call i64 @llvm.usub.sat.i64(i64 %1902, i64 12)
+  %1919 = icmp samesign ult i64 %1902, 13
+  br i1 %1919, label %1953, label %1920
+1920:
+  %1921 = phi i64 [ %1950, %1920 ], [ 0, %1917 ]
+  %1922 = phi i64 [ %1951, %1920 ], [ 0, %1917 ]
+  %1923 = shl nsw i64 %1922, 3
+  %1924 = add nsw i64 %1923, %1901
+  %1925 = add nsw i64 %1923, %1792
+  %1926 = inttoptr i64 %1924 to ptr
+  %1927 = load <4 x i64>, ptr %1926, align 8
+  %1928 = add i64 %1924, 32
+  %1929 = inttoptr i64 %1928 to ptr
+  %1930 = load <4 x i64>, ptr %1929, align 8
+  %1931 = add i64 %1924, 64
+  %1932 = inttoptr i64 %1931 to ptr
+  %1933 = load <4 x i64>, ptr %1932, align 8
+  %1934 = inttoptr i64 %1925 to ptr
+  %1935 = load <4 x i64>, ptr %1934, align 8
+  %1936 = add i64 %1925, 32
+  %1937 = inttoptr i64 %1936 to ptr
+  %1938 = load <4 x i64>, ptr %1937, align 8
+  %1939 = add i64 %1925, 64
+  %1940 = inttoptr i64 %1939 to ptr
+  %1941 = load <4 x i64>, ptr %1940, align 8
+  %1942 = icmp ne <4 x i64> %1927, %1935
+  %1943 = icmp ne <4 x i64> %1930, %1938
+  %1944 = or <4 x i1> %1942, %1943
+  %1945 = icmp ne <4 x i64> %1933, %1941
+  %1946 = or <4 x i1> %1944, %1945
+  %1947 = bitcast <4 x i1> %1946 to i4
+  %1948 = icmp ne i4 %1947, 0
+  %1949 = zext i1 %1948 to i64
+  %1950 = or i64 %1921, %1949
+  %1951 = add nuw nsw i64 %1922, 12
+  %1952 = icmp slt i64 %1951, %1918
+  br i1 %1952, label %1920, label %1953
+1953:
+  %1954 = phi i64 [ 0, %1917 ], [ %1950, %1920 ]
+  %1955 = shl nsw i64 %1918, 3
+  %1956 = add nsw i64 %1955, %1901
+  %1957 = add nsw i64 %1955, %1792
+  %1958 = sub nsw i64 %1902, %1918
+  %1959 = add nsw i64 %1958, -4
+  %1960 = inttoptr i64 %1956 to ptr
+  %1961 = load <4 x i64>, ptr %1960, align 8
+  %1962 = shl i64 %1959, 2
+  %1963 = and i64 %1962, -8
+  %1964 = add i64 %1963, %1956
+  %1965 = inttoptr i64 %1964 to ptr
+  %1966 = load <4 x i64>, ptr %1965, align 8
+  %1967 = shl i64 %1959, 3
+  %1968 = add i64 %1967, %1956
+  %1969 = inttoptr i64 %1968 to ptr
+  %1970 = load <4 x i64>, ptr %1969, align 8
+  %1971 = inttoptr i64 %1957 to ptr
+  %1972 = load <4 x i64>, ptr %1971, align 8
+  %1973 = add i64 %1963, %1957
+  %1974 = inttoptr i64 %1973 to ptr
+  %1975 = load <4 x i64>, ptr %1974, align 8
+  %1976 = add i64 %1967, %1957
+  %1977 = inttoptr i64 %1976 to ptr
+  %1978 = load <4 x i64>, ptr %1977, align 8
+  %1979 = icmp ne <4 x i64> %1961, %1972
+  %1980 = icmp ne <4 x i64> %1966, %1975
+  %1981 = or <4 x i1> %1979, %1980
+  %1982 = icmp ne <4 x i64> %1970, %1978
+  %1983 = or <4 x i1> %1981, %1982
+  %1984 = bitcast <4 x i1> %1983 to i4
+  %1985 = icmp ne i4 %1984, 0
+  %1986 = zext i1 %1985 to i64
+  %1987 = or i64 %1954, %1986
+  br label %2013
+1988:
+  %1989 = and i64 %1902, 2
+  %1990 = icmp eq i64 %1989, 0
+  br i1 %1990, label %1998, label %1991
+1991:
+  %1992 = inttoptr i64 %1901 to ptr
+  %1993 = load <2 x i64>, ptr %1992, align 8
+  %1994 = load <2 x i64>, ptr %1812, align 8
+  %1995 = icmp ne <2 x i64> %1993, %1994
+  %1996 = bitcast <2 x i1> %1995 to i2
+  %1997 = zext i2 %1996 to i64
+  br label %1998
+1998:
+  %1999 = phi i64 [ 16, %1991 ], [ 0, %1988 ]
+  %2000 = phi i64 [ %1997, %1991 ], [ 0, %1988 ]
+  %2001 = and i64 %1902, 1
+  %2002 = icmp eq i64 %2001, 0
+  br i1 %2002, label %2013, label %2003
+2003:
+  %2004 = add i64 %1999, %1901
+  %2005 = inttoptr i64 %2004 to ptr
+  %2006 = load i64, ptr %2005, align 8
+  %2007 = add i64 %1999, %1792
+  %2008 = inttoptr i64 %2007 to ptr
+  %2009 = load i64, ptr %2008, align 8
+  %2010 = icmp ne i64 %2006, %2009
+  %2011 = zext i1 %2010 to i64
+  %2012 = or i64 %2000, %2011
+  br label %2013
+2013:
+  %2014 = phi i64 [ %1987, %1953 ], [ %2012, %2003 ], [ %2000, %1998 ]
+  %2015 = icmp eq i64 %2014, 0
+  br i1 %2015, label %2167, label %1904
+2016:
+  %2017 = load i64, ptr %30, align 8
+  %2018 = add i64 %2017, 40
+  %2019 = inttoptr i64 %2018 to ptr
+  %2020 = load i64, ptr %2019, align 8
+  %2021 = load i64, ptr %0, align 8
+  %2022 = shl nsw i64 %2021, 3
+  %2023 = load i64, ptr %17, align 8
+  %2024 = mul nsw i64 %2022, %1778
+  %2025 = load i64, ptr %19, align 8
+  %2026 = mul nsw i64 %2022, %2163
+  %2027 = sub i64 %2021, %2020
+  %2028 = shl i64 %2027, 3
+  %2029 = add i64 %2028, %2023
+  %2030 = add i64 %2029, %2024
+  %2031 = add i64 %2028, %2026
+  %2032 = add i64 %2031, %2025
+  %2033 = icmp sgt i64 %2020, 3
+  br i1 %2033, label %2034, label %2105
+2034:
+  %2035 = tail call i64 @llvm.usub.sat.i64(i64 %2020, i64 12)
+  %2036 = icmp samesign ult i64 %2020, 13
+  br i1 %2036, label %2070, label %2037
+2037:
+  %2038 = phi i64 [ %2067, %2037 ], [ 0, %2034 ]
+  %2039 = phi i64 [ %2068, %2037 ], [ 0, %2034 ]
+  %2040 = shl nsw i64 %2039, 3
+  %2041 = add nsw i64 %2040, %2030
+  %2042 = add nsw i64 %2040, %2032
+  %2043 = inttoptr i64 %2041 to ptr
+  %2044 = load <4 x i64>, ptr %2043, align 8
+  %2045 = add i64 %2041, 32
+  %2046 = inttoptr i64 %2045 to ptr
+  %2047 = load <4 x i64>, ptr %2046, align 8
+  %2048 = add i64 %2041, 64
+  %2049 = inttoptr i64 %2048 to ptr
+  %2050 = load <4 x i64>, ptr %2049, align 8
+  %2051 = inttoptr i64 %2042 to ptr
+  %2052 = load <4 x i64>, ptr %2051, align 8
+  %2053 = add i64 %2042, 32
+  %2054 = inttoptr i64 %2053 to ptr
+  %2055 = load <4 x i64>, ptr %2054, align 8
+  %2056 = add i64 %2042, 64
+  %2057 = inttoptr i64 %2056 to ptr
+  %2058 = load <4 x i64>, ptr %2057, align 8
+  %2059 = icmp ne <4 x i64> %2044, %2052
+  %2060 = icmp ne <4 x i64> %2047, %2055
+  %2061 = or <4 x i1> %2059, %2060
+  %2062 = icmp ne <4 x i64> %2050, %2058
+  %2063 = or <4 x i1> %2061, %2062
+  %2064 = bitcast <4 x i1> %2063 to i4
+  %2065 = icmp ne i4 %2064, 0
+  %2066 = zext i1 %2065 to i64
+  %2067 = or i64 %2038, %2066
+  %2068 = add nuw nsw i64 %2039, 12
+  %2069 = icmp slt i64 %2068, %2035
+  br i1 %2069, label %2037, label %2070
+2070:
+  %2071 = phi i64 [ 0, %2034 ], [ %2067, %2037 ]
+  %2072 = shl nsw i64 %2035, 3
+  %2073 = add nsw i64 %2030, %2072
+  %2074 = add nsw i64 %2032, %2072
+  %2075 = sub nsw i64 %2020, %2035
+  %2076 = add nsw i64 %2075, -4
+  %2077 = inttoptr i64 %2073 to ptr
+  %2078 = load <4 x i64>, ptr %2077, align 8
+  %2079 = shl i64 %2076, 2
+  %2080 = and i64 %2079, -8
+  %2081 = add i64 %2073, %2080
+  %2082 = inttoptr i64 %2081 to ptr
+  %2083 = load <4 x i64>, ptr %2082, align 8
+  %2084 = shl i64 %2076, 3
+  %2085 = add i64 %2073, %2084
+  %2086 = inttoptr i64 %2085 to ptr
+  %2087 = load <4 x i64>, ptr %2086, align 8
+  %2088 = inttoptr i64 %2074 to ptr
+  %2089 = load <4 x i64>, ptr %2088, align 8
+  %2090 = add i64 %2074, %2080
+  %2091 = inttoptr i64 %2090 to ptr
+  %2092 = load <4 x i64>, ptr %2091, align 8
+  %2093 = add i64 %2074, %2084
+  %2094 = inttoptr i64 %2093 to ptr
+  %2095 = load <4 x i64>, ptr %2094, align 8
+  %2096 = icmp ne <4 x i64> %2078, %2089
+  %2097 = icmp ne <4 x i64> %2083, %2092
+  %2098 = or <4 x i1> %2096, %2097
+  %2099 = icmp ne <4 x i64> %2087, %2095
+  %2100 = or <4 x i1> %2098, %2099
+  %2101 = bitcast <4 x i1> %2100 to i4
+  %2102 = icmp ne i4 %2101, 0
+  %2103 = zext i1 %2102 to i64
+  %2104 = or i64 %2071, %2103
+  br label %2131
+2105:
+  %2106 = and i64 %2020, 2
+  %2107 = icmp eq i64 %2106, 0
+  br i1 %2107, label %2116, label %2108
+2108:
+  %2109 = inttoptr i64 %2030 to ptr
+  %2110 = load <2 x i64>, ptr %2109, align 8
+  %2111 = inttoptr i64 %2032 to ptr
+  %2112 = load <2 x i64>, ptr %2111, align 8
+  %2113 = icmp ne <2 x i64> %2110, %2112
+  %2114 = bitcast <2 x i1> %2113 to i2
+  %2115 = zext i2 %2114 to i64
+  br label %2116
+2116:
+  %2117 = phi i64 [ 16, %2108 ], [ 0, %2105 ]
+  %2118 = phi i64 [ %2115, %2108 ], [ 0, %2105 ]
+  %2119 = and i64 %2020, 1
+  %2120 = icmp eq i64 %2119, 0
+  br i1 %2120, label %2131, label %2121
+2121:
+  %2122 = add i64 %2117, %2030
+  %2123 = inttoptr i64 %2122 to ptr
+  %2124 = load i64, ptr %2123, align 8
+  %2125 = add i64 %2117, %2032
+  %2126 = inttoptr i64 %2125 to ptr
+  %2127 = load i64, ptr %2126, align 8
+  %2128 = icmp ne i64 %2124, %2127
+  %2129 = zext i1 %2128 to i64
+  %2130 = or i64 %2118, %2129
+  br label %2131
+2131:
+  %2132 = phi i64 [ %2104, %2070 ], [ %2130, %2121 ], [ %2118, %2116 ]
+  %2133 = icmp ne i64 %2132, 0
+  %2134 = zext i1 %2133 to i64
+  br label %2135
+2135:
+  %2136 = phi i64 [ 1, %2167 ], [ %2134, %2131 ]
+  %2137 = add nsw i64 %2136, %1779
+  %2138 = add i64 %1778, 1
+  %2139 = icmp eq i64 %2138, %1754
+  br i1 %2139, label %2140, label %1777
+2140:
+  %2141 = phi i64 [ %2161, %2159 ], [ %1779, %1777 ], [ %2137, %2135 ]
+  %2142 = phi i64 [ %2160, %2159 ], [ %1778, %1777 ], [ %1754, %2135 ]
+  %2143 = load i64, ptr %1774, align 8
+  %2144 = sub nsw i64 %2163, %1756
+  %2145 = trunc i64 %2161 to i32
+  %2146 = shl i64 %2144, 2
+  %2147 = add i64 %2143, %2146
+  %2148 = inttoptr i64 %2147 to ptr
+  store i32 %2145, ptr %2148, align 4
+  %2149 = load i64, ptr %1776, align 8
+  %2150 = sub nsw i64 %2141, %2161
+  %2151 = trunc i64 %2150 to i32
+  %2152 = add i64 %2149, %2146
+  %2153 = inttoptr i64 %2152 to ptr
+  store i32 %2151, ptr %2153, align 4
+  %2154 = icmp sgt i64 %2162, 1
+  br i1 %2154, label %2159, label %2155
+2155:
+  %2156 = add i64 %1750, 136
+  %2157 = inttoptr i64 %2156 to ptr
+  %2158 = atomicrmw add ptr %2157, i64 %1768 acq_rel, align 8
+  br label %2175
+2159:
+  %2160 = phi i64 [ 0, %1770 ], [ %2142, %2140 ]
+  %2161 = phi i64 [ %1759, %1770 ], [ %2141, %2140 ]
+  %2162 = phi i64 [ %1768, %1770 ], [ %2164, %2140 ]
+  %2163 = phi i64 [ %49, %1770 ], [ %2165, %2140 ]
+  %2164 = add nsw i64 %2162, -1
+  %2165 = add i64 %2163, 1
+  %2166 = icmp slt i64 %2160, %1754
+  br i1 %2166, label %1777, label %2140
+2167:
+  %2168 = phi i64 [ %1815, %1813 ], [ 0, %1807 ], [ %1817, %1825 ], [ %1817, %2013 ], [ %1817, %1884 ], [ 0, %1904 ]
+  %2169 = load i64, ptr %1772, align 8
+  %2170 = trunc nuw i64 %2168 to i32
+  %2171 = shl i64 %1779, 2
+  %2172 = add i64 %2169, %2171
+  %2173 = inttoptr i64 %2172 to ptr
+  store i32 %2170, ptr %2173, align 4
+  %2174 = icmp eq i64 %2168, %2165
+  br i1 %2174, label %2016, label %2135
+2175:
+  %2176 = load i64, ptr %41, align 8
+  %2177 = icmp eq i64 %2176, 0
+  br i1 %2177, label %2178, label %2181
+2178:
+  %2179 = phi i64 [ 0, %98 ], [ %1747, %2175 ]
+  %2180 = icmp eq i64 %2179, 0
+  br i1 %2180, label %48, label %2181
+2181:
+  %2182 = phi i64 [ %2179, %2178 ], [ 2, %52 ], [ 2, %57 ], [ 2, %62 ], [ 2, %66 ], [ 2, %69 ], [ 3, %117 ], [ 1, %109 ], [ 5, %2175 ], [ 1, %112 ]
+  ret i64 %2182
 }
 define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -4820,7 +5036,7 @@ define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %56, label %59, label %57
 57:
   store i64 0, ptr %5, align 8
-  call fastcc void @1(ptr %5, ptr nonnull %0, i64 %7, i64 %50)
+  call fastcc void @canonise_1(ptr %5, ptr nonnull %0, i64 %7, i64 %50)
   %58 = load i64, ptr %5, align 8
   br label %59
 59:
@@ -5438,7 +5654,7 @@ define i64 @absorb(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %274 = phi i64 [ %272, %271 ], [ %20, %53 ], [ %20, %47 ]
   %275 = shl nsw i64 %274, 2
   %276 = add nsw i64 %275, %3
-  call fastcc void @0(ptr %6, ptr nonnull %0, i64 %38, i64 %276, i64 %34)
+  call fastcc void @insert_batch_0(ptr %6, ptr nonnull %0, i64 %38, i64 %276, i64 %34)
   %277 = load i64, ptr %9, align 8
   %278 = add nsw i64 %277, %34
   store i64 %278, ptr %9, align 8
@@ -5658,8 +5874,8 @@ define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
   %198 = inttoptr i64 %197 to ptr
   br label %199
 199:
-  %200 = phi i64 [ %175, %158 ], [ %391, %389 ]
-  %201 = phi i64 [ 0, %158 ], [ %392, %389 ]
+  %200 = phi i64 [ %175, %158 ], [ %392, %390 ]
+  %201 = phi i64 [ 0, %158 ], [ %393, %390 ]
   %202 = add nsw i64 %200, %168
   %203 = inttoptr i64 %202 to ptr
   %204 = load <16 x i32>, ptr %203, align 64
@@ -5667,13 +5883,13 @@ define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
   %206 = icmp eq <8 x i32> %205, %179
   %207 = bitcast <8 x i1> %206 to i8
   %208 = icmp eq i8 %207, 0
-  br i1 %208, label %375, label %209
+  br i1 %208, label %376, label %209
 209:
   %210 = zext i8 %207 to i64
   %211 = load i64, ptr %180, align 8
   br label %212
 212:
-  %213 = phi i64 [ %210, %209 ], [ %370, %368 ]
+  %213 = phi i64 [ %210, %209 ], [ %371, %369 ]
   %214 = tail call i64 @llvm.cttz.i64(i64 %213, i1 true)
   %215 = shl nuw nsw i64 %214, 3
   %216 = add nsw i64 %215, %202
@@ -5778,7 +5994,7 @@ define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
 306:
   %307 = phi i64 [ %284, %262 ], [ %305, %296 ], [ %295, %293 ]
   %308 = icmp eq i64 %307, 0
-  br i1 %308, label %393, label %368
+  br i1 %308, label %394, label %369
 309:
   %310 = load i64, ptr %181, align 8
   %311 = add nsw i64 %310, 1
@@ -5803,12 +6019,12 @@ define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
   %329 = load i64, ptr %328, align 8
   %330 = mul nsw i64 %329, %327
   %331 = add nsw i64 %324, %330
-  br i1 %183, label %393, label %332
+  br i1 %183, label %394, label %332
 332:
   %333 = add i64 %320, 16
   br label %334
 334:
-  %335 = phi i64 [ 0, %332 ], [ %364, %334 ]
+  %335 = phi i64 [ 0, %332 ], [ %365, %334 ]
   %336 = phi i64 [ 0, %332 ], [ %337, %334 ]
   %337 = add nuw nsw i64 %336, 1
   %338 = shl i64 %336, 3
@@ -5817,69 +6033,70 @@ define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
   %341 = load i64, ptr %340, align 8
   %342 = and i64 %341, 15
   %343 = lshr i64 %341, 4
-  %344 = lshr i64 %341, 7
-  %345 = and i64 %344, 33554431
-  %346 = add nsw i64 %331, %345
-  %347 = inttoptr i64 %346 to ptr
-  %348 = load i64, ptr %347, align 1
-  %349 = and i64 %343, 7
-  %350 = ashr i64 %348, %349
-  %351 = shl nsw i64 -1, %342
-  %352 = xor i64 %351, -1
-  %353 = and i64 %350, %352
-  %354 = ashr i64 %341, 32
-  %355 = add nsw i64 %353, %354
-  %356 = shl nsw i64 %355, 3
-  %357 = add i64 %356, %320
-  %358 = inttoptr i64 %357 to ptr
-  %359 = load i64, ptr %358, align 8
-  %360 = add i64 %338, %2
-  %361 = inttoptr i64 %360 to ptr
-  %362 = load i64, ptr %361, align 8
-  %363 = xor i64 %362, %359
-  %364 = or i64 %363, %335
-  %365 = icmp eq i64 %5, %337
-  br i1 %365, label %366, label %334
-366:
-  %367 = icmp eq i64 %364, 0
-  br i1 %367, label %393, label %368
-368:
-  %369 = add nsw i64 %213, -1
-  %370 = and i64 %369, %213
-  %371 = icmp eq i64 %370, 0
-  br i1 %371, label %372, label %212
-372:
-  %373 = load <16 x i32>, ptr %203, align 64
-  %374 = shufflevector <16 x i32> %373, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %375
-375:
-  %376 = phi <8 x i32> [ %374, %372 ], [ %205, %199 ]
-  %377 = icmp eq <8 x i32> %376, zeroinitializer
-  %378 = bitcast <8 x i1> %377 to i8
-  %379 = icmp eq i8 %378, 0
-  br i1 %379, label %389, label %380
-380:
-  %381 = getelementptr i8, ptr %0, i64 152
-  %382 = load i64, ptr %381, align 8
-  %383 = tail call i64 @llvm.smax.i64(i64 %201, i64 %382)
-  store i64 %383, ptr %381, align 8
-  %384 = tail call i8 @llvm.cttz.i8(i8 %378, i1 true)
-  %385 = shl nuw nsw i8 %384, 3
-  %386 = zext nneg i8 %385 to i64
-  %387 = add nsw i64 %202, %386
-  %388 = inttoptr i64 %387 to ptr
-  br label %393
-389:
-  %390 = add nsw i64 %200, 64
-  %391 = and i64 %390, %172
-  %392 = add nuw nsw i64 %201, 1
+  %344 = shl nsw i64 -1, %342
+  %345 = xor i64 %344, -1
+  %346 = ashr i64 %341, 29
+  %347 = and i64 %346, -8
+  %348 = add nsw i64 %347, %320
+  %349 = lshr i64 %341, 7
+  %350 = and i64 %349, 33554431
+  %351 = add nsw i64 %331, %350
+  %352 = inttoptr i64 %351 to ptr
+  %353 = load i64, ptr %352, align 1
+  %354 = and i64 %343, 7
+  %355 = ashr i64 %353, %354
+  %356 = and i64 %355, %345
+  %357 = shl nuw nsw i64 %356, 3
+  %358 = add i64 %348, %357
+  %359 = inttoptr i64 %358 to ptr
+  %360 = load i64, ptr %359, align 8
+  %361 = add i64 %338, %2
+  %362 = inttoptr i64 %361 to ptr
+  %363 = load i64, ptr %362, align 8
+  %364 = xor i64 %363, %360
+  %365 = or i64 %364, %335
+  %366 = icmp eq i64 %5, %337
+  br i1 %366, label %367, label %334
+367:
+  %368 = icmp eq i64 %365, 0
+  br i1 %368, label %394, label %369
+369:
+  %370 = add nsw i64 %213, -1
+  %371 = and i64 %370, %213
+  %372 = icmp eq i64 %371, 0
+  br i1 %372, label %373, label %212
+373:
+  %374 = load <16 x i32>, ptr %203, align 64
+  %375 = shufflevector <16 x i32> %374, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %376
+376:
+  %377 = phi <8 x i32> [ %375, %373 ], [ %205, %199 ]
+  %378 = icmp eq <8 x i32> %377, zeroinitializer
+  %379 = bitcast <8 x i1> %378 to i8
+  %380 = icmp eq i8 %379, 0
+  br i1 %380, label %390, label %381
+381:
+  %382 = getelementptr i8, ptr %0, i64 152
+  %383 = load i64, ptr %382, align 8
+  %384 = tail call i64 @llvm.smax.i64(i64 %201, i64 %383)
+  store i64 %384, ptr %382, align 8
+  %385 = tail call i8 @llvm.cttz.i8(i8 %379, i1 true)
+  %386 = shl nuw nsw i8 %385, 3
+  %387 = zext nneg i8 %386 to i64
+  %388 = add nsw i64 %202, %387
+  %389 = inttoptr i64 %388 to ptr
+  br label %394
+390:
+  %391 = add nsw i64 %200, 64
+  %392 = and i64 %391, %172
+  %393 = add nuw nsw i64 %201, 1
   br label %199
-393:
-  %394 = phi ptr [ %388, %380 ], [ %217, %366 ], [ %217, %309 ], [ %217, %306 ]
-  %395 = load i64, ptr %394, align 8
-  %396 = and i64 %395, 4294967295
-  %397 = add nsw i64 %396, -1
-  ret i64 %397
+394:
+  %395 = phi ptr [ %389, %381 ], [ %217, %367 ], [ %217, %309 ], [ %217, %306 ]
+  %396 = load i64, ptr %395, align 8
+  %397 = and i64 %396, 4294967295
+  %398 = add nsw i64 %397, -1
+  ret i64 %398
 }
 define noundef i64 @canonise_rows(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = getelementptr i8, ptr %0, i64 392

@@ -1,6 +1,6 @@
-; made from 09f6f86caa838796236f77fa5cd50802dba8d05a645e6d8e31701c79da03c8f2
+; made from b54c9ea0e3d6789773685a0a60a6e360079821b7484eaf8aba4ebb6a01ae8d47
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @insertion_sort_0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3
   %7 = add i64 %2, -1
   %8 = icmp slt i64 %7, 1
@@ -234,7 +234,7 @@ define noundef i64 @sort(i64 %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6,
   %35 = icmp slt i64 %34, %13
   br i1 %35, label %37, label %120
 36:
-  call fastcc void @0(ptr %11, i64 %30, i64 %28, i64 %2, i64 %3)
+  call fastcc void @insertion_sort_0(ptr %11, i64 %30, i64 %28, i64 %2, i64 %3)
   br label %143
 37:
   %38 = phi i64 [ %118, %117 ], [ %34, %32 ]
@@ -364,7 +364,7 @@ define noundef i64 @sort(i64 %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6,
 137:
   %138 = mul nsw i64 %147, %13
   %139 = add nsw i64 %138, %30
-  call fastcc void @0(ptr %12, i64 %139, i64 %153, i64 %2, i64 %3)
+  call fastcc void @insertion_sort_0(ptr %12, i64 %139, i64 %153, i64 %2, i64 %3)
   br label %140
 140:
   %141 = phi i64 [ %134, %125 ], [ %148, %135 ], [ %148, %137 ]
@@ -964,7 +964,7 @@ define i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %167 = phi i64 [ undef, %6 ], [ %12, %10 ]
   ret i64 %167
 }
-define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @unpack_block_1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = mul i64 %3, %2
   %7 = add nsw i64 %6, 1
   %8 = ashr i64 %7, 1
@@ -1073,7 +1073,7 @@ define i64 @unpack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %25 = add i64 %12, %24
   %26 = mul nsw i64 %8, %16
   %27 = add nsw i64 %26, %5
-  call fastcc void @1(ptr %7, i64 %25, i64 %22, i64 %4, i64 %27)
+  call fastcc void @unpack_block_1(ptr %7, i64 %25, i64 %22, i64 %4, i64 %27)
   %28 = add nsw i64 %22, %16
   %29 = add nsw i64 %13, %15
   %30 = icmp samesign ugt i64 %17, 1
@@ -1340,7 +1340,7 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %42 = inttoptr i64 %38 to ptr
   %43 = load i64, ptr %42, align 8
   %44 = add i64 %16, %43
-  call fastcc void @1(ptr %11, i64 %44, i64 %41, i64 %4, i64 %9)
+  call fastcc void @unpack_block_1(ptr %11, i64 %44, i64 %41, i64 %4, i64 %9)
   br i1 %17, label %45, label %107
 45:
   %46 = phi i64 [ %72, %71 ], [ %6, %34 ]

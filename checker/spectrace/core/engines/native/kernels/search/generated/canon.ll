@@ -1,6 +1,6 @@
-; made from b95c47603b24337d10a26fe4c4ac4239cad243d36d8ea2c0ee445992285e38a4
+; made from 007bfe79919d7e4ce2ac0b8198188883e8b281d48a029990109a39110818a565
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @sort_cells_0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8
   %6 = inttoptr i64 %5 to ptr
   %7 = load i64, ptr %6, align 8
@@ -118,7 +118,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %103 = icmp eq i64 %100, %76
   br i1 %103, label %62, label %44
 }
-define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @visit_leaf_1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
   %8 = inttoptr i64 %1 to ptr
@@ -297,7 +297,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %157, label %145, label %160
 158:
   store i64 0, ptr %6, align 8
-  call fastcc void @3(ptr %6, i64 %1, i64 %3, i64 0)
+  call fastcc void @join_orbits_3(ptr %6, i64 %1, i64 %3, i64 0)
   %159 = load i64, ptr %6, align 8
   br label %216
 160:
@@ -321,7 +321,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %175, label %163, label %178
 176:
   store i64 0, ptr %7, align 8
-  call fastcc void @3(ptr %7, i64 %1, i64 %3, i64 1)
+  call fastcc void @join_orbits_3(ptr %7, i64 %1, i64 %3, i64 1)
   %177 = load i64, ptr %7, align 8
   br label %216
 178:
@@ -377,7 +377,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %219 = add nsw i64 %3, -1
   br label %216
 }
-define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+define internal fastcc void @choose_cell_2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = add i64 %1, 16
   %5 = inttoptr i64 %4 to ptr
   %6 = load i64, ptr %5, align 8
@@ -528,7 +528,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %132 = icmp samesign ugt i64 %118, 1
   br i1 %132, label %116, label %69
 }
-define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @join_orbits_3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 16
   %6 = inttoptr i64 %5 to ptr
   %7 = load i64, ptr %6, align 8
@@ -824,7 +824,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %71 = load i64, ptr %67, align 8
   %72 = load i64, ptr %61, align 8
   store i64 0, ptr %12, align 8
-  call fastcc void @0(ptr %12, i64 %2, i64 %71, i64 %72)
+  call fastcc void @sort_cells_0(ptr %12, i64 %2, i64 %71, i64 %72)
   br label %629
 73:
   %74 = add i64 %2, 48
@@ -946,7 +946,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %175 = phi ptr [ %165, %161 ], [ %170, %221 ]
   %176 = phi i64 [ %163, %161 ], [ %172, %221 ]
   store i64 0, ptr %11, align 8
-  call fastcc void @0(ptr %11, i64 %2, i64 %176, i64 %174)
+  call fastcc void @sort_cells_0(ptr %11, i64 %2, i64 %176, i64 %174)
   %177 = load i64, ptr %11, align 8
   %178 = load i64, ptr %75, align 8
   %179 = icmp eq i64 %178, 0
@@ -996,7 +996,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   br i1 %216, label %217, label %196
 217:
   store i64 0, ptr %10, align 8
-  call fastcc void @0(ptr %10, i64 %2, i64 %176, i64 %174)
+  call fastcc void @sort_cells_0(ptr %10, i64 %2, i64 %176, i64 %174)
   %218 = load i64, ptr %10, align 8
   %219 = icmp sgt i64 %218, %187
   br i1 %219, label %186, label %220
@@ -1220,7 +1220,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %400 = icmp slt i64 %399, 1
   br i1 %400, label %603, label %593
 401:
-  call fastcc void @1(ptr %7, i64 %2, i64 %33, i64 0, i64 0)
+  call fastcc void @visit_leaf_1(ptr %7, i64 %2, i64 %33, i64 0, i64 0)
   br label %619
 402:
   %403 = phi i64 [ 0, %606 ], [ %590, %589 ]
@@ -1389,7 +1389,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %543 = inttoptr i64 %542 to ptr
   store i64 %541, ptr %543, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @0(ptr %5, i64 %2, i64 %478, i64 %521)
+  call fastcc void @sort_cells_0(ptr %5, i64 %2, i64 %478, i64 %521)
   %544 = load i64, ptr %5, align 8
   %545 = load i64, ptr %52, align 8
   br label %546
@@ -1431,7 +1431,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   br i1 %576, label %577, label %556
 577:
   store i64 0, ptr %4, align 8
-  call fastcc void @0(ptr %4, i64 %2, i64 %478, i64 %521)
+  call fastcc void @sort_cells_0(ptr %4, i64 %2, i64 %478, i64 %521)
   %578 = load i64, ptr %4, align 8
   %579 = icmp sgt i64 %578, %547
   br i1 %579, label %546, label %582
@@ -1441,13 +1441,13 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
 582:
   %583 = add nuw nsw i64 %404, 1
   store i8 0, ptr %8, align 1
-  call fastcc void @2(ptr %8, i64 %2, i64 %583)
+  call fastcc void @choose_cell_2(ptr %8, i64 %2, i64 %583)
   %584 = load i8, ptr %8, align 1
   %585 = icmp eq i8 %584, 0
   br i1 %585, label %586, label %589
 586:
   store i64 0, ptr %9, align 8
-  call fastcc void @1(ptr %9, i64 %2, i64 %33, i64 %583, i64 %403)
+  call fastcc void @visit_leaf_1(ptr %9, i64 %2, i64 %33, i64 %583, i64 %403)
   %587 = load i64, ptr %9, align 8
   %588 = add nsw i64 %403, 1
   br label %589
@@ -1470,7 +1470,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   br i1 %602, label %603, label %593
 603:
   store i8 0, ptr %6, align 1
-  call fastcc void @2(ptr %6, i64 %2, i64 0)
+  call fastcc void @choose_cell_2(ptr %6, i64 %2, i64 0)
   %604 = load i8, ptr %6, align 1
   %605 = icmp eq i8 %604, 0
   br i1 %605, label %401, label %606

@@ -1,4 +1,4 @@
-; made from dc26ab94cf051cb2b4757c2d5ff73993cc16e702d41c324ae5b5c2732f5fb96e
+; made from a9564b75ff763bc319d8800a6fbbf2fd2b836cdc36ec9bb3b6db611375a4ebd0
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @place_edges(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {

@@ -1,4 +1,4 @@
-; made from 9205f8e75acf55c6045b5b832392328fbabe7cc10c5b6de27c35570d0e6cdb33
+; made from b6567f128c82d40c8268c43405318a5ace6f9446760b216c7a7aa5dbb54863d8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

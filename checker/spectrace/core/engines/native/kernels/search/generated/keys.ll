@@ -1,4 +1,4 @@
-; made from 59ba3890e7cfd4f8abc8f9231cfceb563bdc62bf62c73d321799f6b09feaf981
+; made from a4762178d7250be2f8710acf3ddbd646e765a763e4a7618474eb3db91be5febd
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @hash_records(i64 %0, ptr readonly %1, i64 %2, ptr writeonly %3, i64 %4) nounwind {
   %6 = icmp slt i64 %4, 1

@@ -1,6 +1,6 @@
-; made from 44fcffa0ff22d1d9ba8932a6ce443b676976c2fde0e451db4ea2465c39467edd
+; made from 5e29b0fb90262375b221ad6a3513be21b70623623d898e8b6b01f5aee4070c54
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @check_step_0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 16
   %6 = inttoptr i64 %5 to ptr
   %7 = load i64, ptr %6, align 8
@@ -147,7 +147,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %123 = select i1 %122, i64 -1, i64 %112
   br label %12
 }
-define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @saturate_1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca ptr, align 8
   %6 = alloca i64, align 8
   store i64 0, ptr %6, align 8
@@ -412,7 +412,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %235 = load i64, ptr %234, align 8
   %236 = or i64 %235, 4
   store i64 0, ptr %6, align 8
-  call fastcc void @3(ptr %6, i64 %1, i64 %19, i64 %236)
+  call fastcc void @find_entry_3(ptr %6, i64 %1, i64 %19, i64 %236)
   %237 = load i64, ptr %6, align 8
   %238 = add i64 %237, 16
   %239 = inttoptr i64 %238 to ptr
@@ -512,7 +512,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %321 = icmp eq i64 %320, 0
   br i1 %321, label %365, label %322
 322:
-  call fastcc void @2(ptr %8, i64 %1, i64 %2)
+  call fastcc void @discard_2(ptr %8, i64 %1, i64 %2)
   %323 = load i64, ptr %109, align 8
   %324 = load i64, ptr %111, align 8
   %325 = load i64, ptr %113, align 8
@@ -711,7 +711,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %488 = icmp eq i64 %487, 2
   br i1 %488, label %504, label %489
 489:
-  call fastcc void @11(ptr %5, i64 %1, i64 %480, i64 %16, i64 %19, i64 1)
+  call fastcc void @select_inbox_11(ptr %5, i64 %1, i64 %480, i64 %16, i64 %19, i64 1)
   br label %504
 490:
   %491 = phi i64 [ %492, %490 ], [ 0, %475 ]
@@ -742,11 +742,11 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %513 = add i64 %93, %237
   %514 = add i64 %513, %512
   store i64 0, ptr %7, align 8
-  call fastcc void @4(ptr %7, i64 %1, i64 %514, i64 %2)
+  call fastcc void @deliver_4(ptr %7, i64 %1, i64 %514, i64 %2)
   %515 = load i64, ptr %7, align 8
   br label %242
 }
-define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+define internal fastcc void @discard_2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = add i64 %1, 304
   %5 = inttoptr i64 %4 to ptr
   %6 = load i64, ptr %5, align 8
@@ -836,7 +836,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   store ptr null, ptr %0, align 8
   ret void
 }
-define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @find_entry_3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i8, align 1
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
@@ -855,7 +855,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %20 = inttoptr i64 %19 to ptr
   %21 = load i64, ptr %20, align 8
   store i64 0, ptr %16, align 8
-  call fastcc void @6(ptr %16, i64 %2, i64 %18)
+  call fastcc void @hash_words_6(ptr %16, i64 %2, i64 %18)
   %22 = load i64, ptr %16, align 8
   %23 = lshr i64 %3, 32
   %24 = add i64 %23, %3
@@ -1226,7 +1226,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %344 = inttoptr i64 %343 to ptr
   %345 = load i64, ptr %344, align 8
   store i64 0, ptr %12, align 8
-  call fastcc void @9(ptr %12, i64 %1, i64 %218, i64 %342, i64 %345)
+  call fastcc void @take_steps_9(ptr %12, i64 %1, i64 %218, i64 %342, i64 %345)
   %346 = load i64, ptr %12, align 8
   %347 = icmp slt i64 %346, 1
   br i1 %347, label %226, label %348
@@ -1240,14 +1240,14 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %355 = mul nsw i64 %354, %349
   %356 = add nsw i64 %355, %351
   store i8 0, ptr %13, align 1
-  call fastcc void @10(ptr %13, i64 %1, i64 %356)
+  call fastcc void @only_sends_10(ptr %13, i64 %1, i64 %356)
   %357 = load i8, ptr %13, align 1
   %358 = icmp eq i8 %357, 0
   br i1 %358, label %331, label %359
 359:
   %360 = add nsw i64 %356, %219
   store i64 0, ptr %14, align 8
-  call fastcc void @4(ptr %14, i64 %1, i64 %360, i64 %224)
+  call fastcc void @deliver_4(ptr %14, i64 %1, i64 %360, i64 %224)
   %361 = load i64, ptr %14, align 8
   %362 = icmp eq i64 %361, 0
   br i1 %362, label %331, label %363
@@ -1302,7 +1302,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %405 = load i64, ptr %900, align 8
   %406 = load i64, ptr %367, align 8
   store i64 0, ptr %10, align 8
-  call fastcc void @9(ptr %10, i64 %1, i64 %742, i64 %404, i64 %406)
+  call fastcc void @take_steps_9(ptr %10, i64 %1, i64 %742, i64 %404, i64 %406)
   %407 = load i64, ptr %10, align 8
   %408 = icmp slt i64 %407, 1
   br i1 %408, label %456, label %409
@@ -1311,7 +1311,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %414
 411:
   store i64 %410, ptr %426, align 8
-  call fastcc void @7(ptr %11, i64 %1, i64 %424, i64 0)
+  call fastcc void @add_node_7(ptr %11, i64 %1, i64 %424, i64 0)
   br label %412
 412:
   %413 = icmp samesign ugt i64 %416, 1
@@ -1378,7 +1378,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %466 = shl i64 %752, 3
   %467 = add i64 %466, %174
   store i64 0, ptr %7, align 8
-  call fastcc void @9(ptr %7, i64 %1, i64 %756, i64 %463, i64 %467)
+  call fastcc void @take_steps_9(ptr %7, i64 %1, i64 %756, i64 %463, i64 %467)
   %468 = load i64, ptr %7, align 8
   %469 = load i64, ptr %373, align 8
   %470 = add i64 %469, 8
@@ -1474,7 +1474,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %546 = icmp eq i64 %543, 0
   br i1 %546, label %547, label %548
 547:
-  call fastcc void @7(ptr %8, i64 %1, i64 %642, i64 0)
+  call fastcc void @add_node_7(ptr %8, i64 %1, i64 %642, i64 0)
   br label %630
 548:
   %549 = add i64 %642, %753
@@ -1504,7 +1504,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %565, label %569, label %566
 566:
   store i8 0, ptr %5, align 1
-  call fastcc void @10(ptr %5, i64 %1, i64 %642)
+  call fastcc void @only_sends_10(ptr %5, i64 %1, i64 %642)
   %567 = load i8, ptr %5, align 1
   %568 = icmp eq i8 %567, 0
   br i1 %568, label %569, label %626
@@ -1574,7 +1574,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %620 = inttoptr i64 %619 to ptr
   store i64 %463, ptr %620, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @8(ptr %6, i64 %1, i64 %571, i64 -1)
+  call fastcc void @find_node_8(ptr %6, i64 %1, i64 %571, i64 -1)
   %621 = load i64, ptr %6, align 8
   %622 = icmp sgt i64 %621, -1
   %623 = icmp slt i64 %621, %392
@@ -1583,7 +1583,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %626
 626:
   %627 = phi i64 [ %625, %617 ], [ 0, %566 ], [ 1, %559 ]
-  call fastcc void @7(ptr %9, i64 %1, i64 %642, i64 %627)
+  call fastcc void @add_node_7(ptr %9, i64 %1, i64 %642, i64 %627)
   br label %630
 628:
   %629 = tail call i64 @llvm.smin.i64(i64 %468, i64 0)
@@ -1903,7 +1903,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %900 = inttoptr i64 %899 to ptr
   store i64 0, ptr %900, align 8
   store ptr null, ptr %15, align 8
-  call fastcc void @7(ptr %15, i64 %1, i64 %850, i64 0)
+  call fastcc void @add_node_7(ptr %15, i64 %1, i64 %850, i64 0)
   %901 = and i64 %3, 4
   %902 = icmp eq i64 %901, 0
   br i1 %902, label %365, label %216
@@ -1935,7 +1935,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %922 = load i64, ptr %17, align 8
   br label %163
 }
-define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @deliver_4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca ptr, align 8
   %6 = alloca ptr, align 8
   %7 = add i64 %1, 72
@@ -2098,7 +2098,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %145 = sub nsw i64 0, %142
   br label %159
 146:
-  call fastcc void @5(ptr %6, i64 %2, i64 %41, i64 %3, i64 %138, i64 %195)
+  call fastcc void @copy_element_5(ptr %6, i64 %2, i64 %41, i64 %3, i64 %138, i64 %195)
   %147 = load i64, ptr %196, align 8
   %148 = shl i64 %147, 3
   %149 = add i64 %148, %3
@@ -2120,7 +2120,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %161 = phi i64 [ %163, %159 ], [ %53, %144 ]
   %162 = add nsw i64 %160, -1
   %163 = add nsw i64 %161, -1
-  call fastcc void @5(ptr %5, i64 %3, i64 %163, i64 %3, i64 %161, i64 %195)
+  call fastcc void @copy_element_5(ptr %5, i64 %3, i64 %163, i64 %3, i64 %161, i64 %195)
   %164 = icmp samesign ugt i64 %160, 1
   br i1 %164, label %159, label %146
 165:
@@ -2179,7 +2179,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %212 = icmp eq i64 %211, 0
   br i1 %212, label %172, label %23
 }
-define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
+define internal fastcc void @copy_element_5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = add i64 %5, 40
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
@@ -2324,7 +2324,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %132 = xor i64 %131, -1
   br label %94
 }
-define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+define internal fastcc void @hash_words_6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = icmp sgt i64 %2, 4
   br i1 %4, label %5, label %95
 5:
@@ -2486,13 +2486,13 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   store i64 %150, ptr %0, align 8
   ret void
 }
-define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @add_node_7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = add i64 %1, 160
   %7 = inttoptr i64 %6 to ptr
   %8 = load i64, ptr %7, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @8(ptr %5, i64 %1, i64 %2, i64 %8)
+  call fastcc void @find_node_8(ptr %5, i64 %1, i64 %2, i64 %8)
   %9 = load i64, ptr %5, align 8
   %10 = icmp eq i64 %9, %8
   br i1 %10, label %11, label %62
@@ -2561,7 +2561,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store ptr null, ptr %0, align 8
   ret void
 }
-define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+define internal fastcc void @find_node_8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = add i64 %1, 208
   %7 = inttoptr i64 %6 to ptr
@@ -2571,7 +2571,7 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %11 = shl nsw i64 %10, 1
   %12 = or disjoint i64 %11, 1
   store i64 0, ptr %5, align 8
-  call fastcc void @6(ptr %5, i64 %2, i64 %12)
+  call fastcc void @hash_words_6(ptr %5, i64 %2, i64 %12)
   %13 = load i64, ptr %5, align 8
   %14 = add i64 %1, 168
   %15 = inttoptr i64 %14 to ptr
@@ -2726,7 +2726,7 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %149, ptr %145, align 8
   br label %142
 }
-define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @take_steps_9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = add i64 %1, 296
   %7 = inttoptr i64 %6 to ptr
   %8 = load i64, ptr %7, align 8
@@ -2821,7 +2821,7 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %85, ptr %0, align 8
   ret void
 }
-define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+define internal fastcc void @only_sends_10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %1 to ptr
   %5 = load i64, ptr %4, align 8
   %6 = add i64 %1, 192
@@ -2974,7 +2974,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %140 = zext i1 %139 to i8
   br label %36
 }
-define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
+define internal fastcc void @select_inbox_11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = alloca ptr, align 8
   %8 = add i64 %1, 56
   %9 = inttoptr i64 %8 to ptr
@@ -3110,7 +3110,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %126 = icmp eq i64 %151, %107
   br i1 %126, label %97, label %104
 127:
-  call fastcc void @5(ptr %7, i64 %3, i64 %149, i64 %4, i64 %148, i64 %24)
+  call fastcc void @copy_element_5(ptr %7, i64 %3, i64 %149, i64 %4, i64 %148, i64 %24)
   %128 = add nsw i64 %148, 1
   br label %144
 129:
@@ -3229,7 +3229,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %227 = icmp eq i64 %21, %10
   br i1 %227, label %18, label %19
 }
-define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, i64 %7, i64 %8) nounwind {
+define internal fastcc void @add_results_12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, i64 %7, i64 %8) nounwind {
   %10 = alloca ptr, align 8
   %11 = alloca i64, align 8
   %12 = alloca ptr, align 8
@@ -3281,8 +3281,8 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %53 = icmp eq i64 %52, 1
   br i1 %53, label %54, label %75
 54:
-  call fastcc void @11(ptr %13, i64 %1, i64 %2, i64 %5, i64 %48, i64 0)
-  call fastcc void @4(ptr %14, i64 %1, i64 %359, i64 %48)
+  call fastcc void @select_inbox_11(ptr %13, i64 %1, i64 %2, i64 %5, i64 %48, i64 0)
+  call fastcc void @deliver_4(ptr %14, i64 %1, i64 %359, i64 %48)
   br label %75
 55:
   %56 = phi i64 [ %57, %55 ], [ 0, %45 ]
@@ -3309,7 +3309,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 75:
   %76 = add nsw i64 %359, %30
   store i64 0, ptr %15, align 8
-  call fastcc void @4(ptr %15, i64 %1, i64 %76, i64 %48)
+  call fastcc void @deliver_4(ptr %15, i64 %1, i64 %76, i64 %48)
   %77 = load i64, ptr %15, align 8
   %78 = icmp eq i64 %77, 0
   br i1 %78, label %81, label %79
@@ -3318,7 +3318,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   store i64 %80, ptr %0, align 8
   ret void
 81:
-  call fastcc void @2(ptr %16, i64 %1, i64 %48)
+  call fastcc void @discard_2(ptr %16, i64 %1, i64 %48)
   %82 = icmp eq i64 %362, 2
   br i1 %82, label %83, label %339
 83:
@@ -3332,8 +3332,8 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %90 = icmp eq i64 %89, 1
   br i1 %90, label %91, label %112
 91:
-  call fastcc void @11(ptr %10, i64 %1, i64 %2, i64 %5, i64 %84, i64 0)
-  call fastcc void @4(ptr %11, i64 %1, i64 %359, i64 %84)
+  call fastcc void @select_inbox_11(ptr %10, i64 %1, i64 %2, i64 %5, i64 %84, i64 0)
+  call fastcc void @deliver_4(ptr %11, i64 %1, i64 %359, i64 %84)
   br label %112
 92:
   %93 = phi i64 [ %94, %92 ], [ 0, %83 ]
@@ -3358,7 +3358,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %111 = icmp eq i64 %86, %94
   br i1 %111, label %88, label %92
 112:
-  call fastcc void @2(ptr %12, i64 %1, i64 %84)
+  call fastcc void @discard_2(ptr %12, i64 %1, i64 %84)
   %113 = load i64, ptr %38, align 8
   %114 = load i64, ptr %40, align 8
   %115 = load i64, ptr %42, align 8
@@ -3623,7 +3623,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br i1 %338, label %344, label %339
 339:
   store i64 0, ptr %17, align 8
-  call fastcc void @0(ptr %17, i64 %1, i64 %5, i64 %48)
+  call fastcc void @check_step_0(ptr %17, i64 %1, i64 %5, i64 %48)
   %340 = load i64, ptr %17, align 8
   %341 = icmp slt i64 %340, 0
   br i1 %341, label %79, label %342
@@ -3667,7 +3667,7 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
   store i64 0, ptr %13, align 8
-  call fastcc void @0(ptr %13, i64 %16, i64 %0, i64 %0)
+  call fastcc void @check_step_0(ptr %13, i64 %16, i64 %0, i64 %0)
   %17 = load i64, ptr %13, align 8
   %18 = icmp slt i64 %17, 0
   br i1 %18, label %19, label %22
@@ -3734,7 +3734,7 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   br i1 %68, label %69, label %75
 69:
   store i64 0, ptr %10, align 8
-  call fastcc void @12(ptr %10, i64 %16, i64 %86, i64 %94, i64 1, i64 %0, i64 %1, i64 %2, i64 %80)
+  call fastcc void @add_results_12(ptr %10, i64 %16, i64 %86, i64 %94, i64 1, i64 %0, i64 %1, i64 %2, i64 %80)
   %70 = load i64, ptr %10, align 8
   %71 = add nsw i64 %81, 1
   br label %75
@@ -3763,7 +3763,7 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %92 = inttoptr i64 %86 to ptr
   %93 = load i64, ptr %92, align 8
   store i64 0, ptr %9, align 8
-  call fastcc void @3(ptr %9, i64 %16, i64 %91, i64 %93)
+  call fastcc void @find_entry_3(ptr %9, i64 %16, i64 %91, i64 %93)
   %94 = load i64, ptr %9, align 8
   %95 = icmp sgt i64 %80, -1
   br i1 %95, label %61, label %75
@@ -3790,7 +3790,7 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %114 = icmp eq i64 %113, 2
   br i1 %114, label %130, label %115
 115:
-  call fastcc void @11(ptr %8, i64 %16, i64 %102, i64 %0, i64 %107, i64 1)
+  call fastcc void @select_inbox_11(ptr %8, i64 %16, i64 %102, i64 %0, i64 %107, i64 1)
   br label %130
 116:
   %117 = phi i64 [ %118, %116 ], [ 0, %98 ]
@@ -3812,7 +3812,7 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %131 = inttoptr i64 %102 to ptr
   %132 = load i64, ptr %131, align 8
   store i64 0, ptr %11, align 8
-  call fastcc void @3(ptr %11, i64 %16, i64 %107, i64 %132)
+  call fastcc void @find_entry_3(ptr %11, i64 %16, i64 %107, i64 %132)
   %133 = load i64, ptr %11, align 8
   %134 = add i64 %133, 16
   %135 = inttoptr i64 %134 to ptr
@@ -3851,7 +3851,7 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %163 = icmp sgt i64 %162, -1
   %164 = and i1 %51, %163
   store i64 0, ptr %12, align 8
-  call fastcc void @12(ptr %12, i64 %16, i64 %102, i64 %133, i64 0, i64 %0, i64 %1, i64 %2, i64 %52)
+  call fastcc void @add_results_12(ptr %12, i64 %16, i64 %102, i64 %133, i64 0, i64 %0, i64 %1, i64 %2, i64 %52)
   %165 = load i64, ptr %12, align 8
   %166 = icmp slt i64 %165, 0
   br i1 %166, label %167, label %49
@@ -3925,7 +3925,7 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   br label %221
 221:
   store i64 0, ptr %6, align 8
-  call fastcc void @1(ptr %6, i64 %16, i64 %185, i64 0)
+  call fastcc void @saturate_1(ptr %6, i64 %16, i64 %185, i64 0)
   %222 = load i64, ptr %6, align 8
   %223 = icmp sgt i64 %182, 3
   br i1 %223, label %224, label %295
@@ -4096,7 +4096,7 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   br label %430
 369:
   store i64 0, ptr %7, align 8
-  call fastcc void @1(ptr %7, i64 %16, i64 %385, i64 %321)
+  call fastcc void @saturate_1(ptr %7, i64 %16, i64 %385, i64 %321)
   %370 = load i64, ptr %7, align 8
   br label %371
 371:

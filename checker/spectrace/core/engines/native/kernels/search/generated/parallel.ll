@@ -1,6 +1,6 @@
-; made from 230f4fcb89ce29c962c9647a8230e5f324ce3bc1d9d867b52ec62a70ef9cfc9d
+; made from 6158e32c2ecc6524dbde585e1e817cfe4ca647112ef2c070046b13d29ee13184
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2) nounwind {
+define internal fastcc void @expand_chunks_0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
   br label %63
 5:
@@ -85,7 +85,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %80 = icmp sgt i64 %78, %79
   br i1 %80, label %81, label %83
 81:
-  %82 = phi i64 [ 3, %98 ], [ 0, %83 ], [ 0, %77 ], [ %1934, %4559 ]
+  %82 = phi i64 [ 3, %98 ], [ 0, %83 ], [ 0, %77 ], [ %1934, %4756 ]
   store i64 %82, ptr %0, align 8
   ret void
 83:
@@ -2315,7 +2315,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
 2016:
   %2017 = phi i64 [ %2015, %2014 ], [ %1940, %1932 ]
   %2018 = icmp eq i64 %2017, 0
-  br i1 %2018, label %2186, label %2019
+  br i1 %2018, label %2187, label %2019
 2019:
   %2020 = load i64, ptr %27, align 8
   %2021 = load i64, ptr %40, align 8
@@ -2323,28 +2323,28 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %2023 = load i64, ptr %45, align 8
   %2024 = load i64, ptr %56, align 8
   %2025 = icmp slt i64 %2021, 1
-  br i1 %2025, label %2186, label %2115
+  br i1 %2025, label %2187, label %2116
 2026:
-  %2027 = icmp sgt i64 %2126, 1
-  br i1 %2027, label %2125, label %2186
+  %2027 = icmp sgt i64 %2127, 1
+  br i1 %2027, label %2126, label %2187
 2028:
-  %2029 = icmp eq i64 %2154, 0
+  %2029 = icmp eq i64 %2155, 0
   br i1 %2029, label %2026, label %2030
 2030:
-  %2031 = load i64, ptr %2123, align 8
+  %2031 = load i64, ptr %2124, align 8
   %2032 = shl nsw i64 -1, %2031
   %2033 = xor i64 %2032, -1
-  br label %2156
+  br label %2157
 2034:
   %2035 = load i64, ptr %57, align 8
-  %2036 = tail call i64 @llvm.ctpop.i64(i64 %2154)
+  %2036 = tail call i64 @llvm.ctpop.i64(i64 %2155)
   %2037 = add nsw i64 %2035, %2036
   store i64 %2037, ptr %57, align 8
   br label %2038
 2038:
-  %2039 = phi i64 [ %2043, %2113 ], [ %2154, %2034 ]
+  %2039 = phi i64 [ %2043, %2114 ], [ %2155, %2034 ]
   %2040 = tail call i64 @llvm.cttz.i64(i64 %2039, i1 true)
-  %2041 = add nsw i64 %2040, %2127
+  %2041 = add nsw i64 %2040, %2128
   %2042 = add nsw i64 %2039, -1
   %2043 = and i64 %2042, %2039
   %2044 = load i64, ptr %1, align 8
@@ -2359,10 +2359,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %2053 = zext i32 %2052 to i64
   %2054 = add nsw i64 %2053, -1
   %2055 = load i64, ptr %41, align 8
-  %2056 = load i64, ptr %2123, align 8
+  %2056 = load i64, ptr %2124, align 8
   %2057 = ashr i64 %2054, %2056
   %2058 = shl nsw i64 %2057, 3
-  %2059 = add i64 %2058, %2124
+  %2059 = add i64 %2058, %2125
   %2060 = inttoptr i64 %2059 to ptr
   %2061 = load i64, ptr %2060, align 8
   %2062 = add i64 %2061, 8
@@ -2377,12 +2377,12 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %2071 = mul nsw i64 %2070, %2068
   %2072 = add nsw i64 %2065, %2071
   %2073 = icmp slt i64 %2055, 1
-  br i1 %2073, label %2110, label %2074
+  br i1 %2073, label %2111, label %2074
 2074:
   %2075 = add i64 %2061, 16
   br label %2076
 2076:
-  %2077 = phi i64 [ 0, %2074 ], [ %2106, %2076 ]
+  %2077 = phi i64 [ 0, %2074 ], [ %2107, %2076 ]
   %2078 = phi i64 [ 0, %2074 ], [ %2079, %2076 ]
   %2079 = add nuw nsw i64 %2078, 1
   %2080 = shl i64 %2078, 3
@@ -2391,2794 +2391,3008 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %2083 = load i64, ptr %2082, align 8
   %2084 = and i64 %2083, 15
   %2085 = lshr i64 %2083, 4
-  %2086 = lshr i64 %2083, 7
-  %2087 = and i64 %2086, 33554431
-  %2088 = add nsw i64 %2072, %2087
-  %2089 = inttoptr i64 %2088 to ptr
-  %2090 = load i64, ptr %2089, align 1
-  %2091 = and i64 %2085, 7
-  %2092 = ashr i64 %2090, %2091
-  %2093 = shl nsw i64 -1, %2084
-  %2094 = xor i64 %2093, -1
-  %2095 = and i64 %2092, %2094
-  %2096 = ashr i64 %2083, 32
-  %2097 = add nsw i64 %2095, %2096
-  %2098 = shl nsw i64 %2097, 3
-  %2099 = add i64 %2098, %2061
-  %2100 = inttoptr i64 %2099 to ptr
-  %2101 = load i64, ptr %2100, align 8
-  %2102 = add i64 %2080, %2047
-  %2103 = inttoptr i64 %2102 to ptr
-  %2104 = load i64, ptr %2103, align 8
-  %2105 = xor i64 %2104, %2101
-  %2106 = or i64 %2105, %2077
-  %2107 = icmp eq i64 %2079, %2055
-  br i1 %2107, label %2108, label %2076
-2108:
-  %2109 = icmp eq i64 %2106, 0
-  br i1 %2109, label %2110, label %2113
-2110:
-  %2111 = add i64 %2045, %2023
-  %2112 = inttoptr i64 %2111 to ptr
-  store i64 %2047, ptr %2112, align 8
-  br label %2113
-2113:
-  %2114 = icmp eq i64 %2043, 0
-  br i1 %2114, label %2026, label %2038
-2115:
-  %2116 = urem i64 %2021, 60
-  %2117 = icmp ne i64 %2116, 0
-  %2118 = udiv i64 %2021, 60
-  %2119 = zext i1 %2117 to i64
-  %2120 = add nuw nsw i64 %2118, %2119
-  %2121 = icmp eq i64 %2120, 0
-  br i1 %2121, label %2186, label %2122
-2122:
-  %2123 = inttoptr i64 %2024 to ptr
-  %2124 = add i64 %2024, 16
-  br label %2125
-2125:
-  %2126 = phi i64 [ %2120, %2122 ], [ %2128, %2026 ]
-  %2127 = phi i64 [ 0, %2122 ], [ %2129, %2026 ]
-  %2128 = add nsw i64 %2126, -1
-  %2129 = add i64 %2127, 60
-  %2130 = tail call i64 @llvm.smin.i64(i64 %2021, i64 %2129)
-  %2131 = sub i64 %2130, %2127
-  %2132 = icmp slt i64 %2131, 1
-  br i1 %2132, label %2026, label %2133
-2133:
-  %2134 = load i64, ptr %52, align 8
-  br label %2135
-2135:
-  %2136 = phi i64 [ 0, %2133 ], [ %2154, %2135 ]
-  %2137 = phi i64 [ %2131, %2133 ], [ %2139, %2135 ]
-  %2138 = phi i64 [ %2127, %2133 ], [ %2140, %2135 ]
-  %2139 = add nsw i64 %2137, -1
-  %2140 = add i64 %2138, 1
-  %2141 = shl i64 %2138, 3
-  %2142 = add i64 %2141, %2022
-  %2143 = inttoptr i64 %2142 to ptr
-  %2144 = load i64, ptr %2143, align 8
-  %2145 = inttoptr i64 %2144 to ptr
-  %2146 = load i32, ptr %2145, align 4
-  %2147 = zext i32 %2146 to i64
-  %2148 = icmp ne i32 %2146, 0
-  %2149 = icmp sge i64 %2134, %2147
-  %2150 = and i1 %2148, %2149
-  %2151 = zext i1 %2150 to i64
-  %2152 = sub nsw i64 %2138, %2127
-  %2153 = shl nuw i64 %2151, %2152
-  %2154 = or i64 %2153, %2136
-  %2155 = icmp samesign ugt i64 %2137, 1
-  br i1 %2155, label %2135, label %2028
-2156:
-  %2157 = phi i64 [ %2154, %2030 ], [ %2184, %2156 ]
-  %2158 = tail call i64 @llvm.cttz.i64(i64 %2157, i1 true)
-  %2159 = add nsw i64 %2158, %2127
-  %2160 = shl i64 %2159, 3
-  %2161 = add i64 %2160, %2022
-  %2162 = inttoptr i64 %2161 to ptr
-  %2163 = load i64, ptr %2162, align 8
-  %2164 = inttoptr i64 %2163 to ptr
-  %2165 = load i32, ptr %2164, align 4
-  %2166 = zext i32 %2165 to i64
-  %2167 = add nsw i64 %2166, -1
-  %2168 = ashr i64 %2167, %2031
-  %2169 = shl nsw i64 %2168, 3
-  %2170 = add i64 %2169, %2124
-  %2171 = inttoptr i64 %2170 to ptr
-  %2172 = load i64, ptr %2171, align 8
-  %2173 = add i64 %2172, 8
-  %2174 = inttoptr i64 %2173 to ptr
-  %2175 = load i64, ptr %2174, align 8
-  %2176 = add nsw i64 %2175, %2172
-  %2177 = and i64 %2167, %2033
-  %2178 = inttoptr i64 %2172 to ptr
-  %2179 = load i64, ptr %2178, align 8
-  %2180 = mul nsw i64 %2179, %2177
-  %2181 = add nsw i64 %2176, %2180
-  %2182 = inttoptr i64 %2181 to ptr
-  tail call void @llvm.prefetch.p0(ptr %2182, i32 0, i32 3, i32 1)
-  %2183 = add nsw i64 %2157, -1
-  %2184 = and i64 %2183, %2157
-  %2185 = icmp eq i64 %2184, 0
-  br i1 %2185, label %2034, label %2156
-2186:
-  %2187 = load i64, ptr %1, align 8
-  %2188 = icmp sgt i64 %2187, 3
-  %2189 = load i64, ptr %41, align 8
-  %2190 = icmp slt i64 %2189, %2187
-  %2191 = select i1 %2188, i1 true, i1 %2190
-  %2192 = load i64, ptr %29, align 8
-  %2193 = load i64, ptr %27, align 8
-  %2194 = load i64, ptr %28, align 8
-  %2195 = load i64, ptr %45, align 8
-  %2196 = load i64, ptr %55, align 8
-  %2197 = load i64, ptr %59, align 8
-  %2198 = shl nuw i64 1, %2197
-  br i1 %2191, label %2199, label %2824
-2199:
-  %2200 = shl nsw i64 %2187, 3
-  %2201 = load i64, ptr %18, align 8
-  %2202 = load i64, ptr %40, align 8
-  %2203 = icmp slt i64 %2202, 1
-  br i1 %2203, label %2763, label %2769
-2204:
-  %2205 = phi i64 [ %2208, %2217 ], [ %2208, %2207 ], [ %2767, %2766 ]
-  %2206 = icmp sgt i64 %2209, 1
-  br i1 %2206, label %2207, label %2763
-2207:
-  %2208 = phi i64 [ %2201, %2776 ], [ %2205, %2204 ]
-  %2209 = phi i64 [ %2774, %2776 ], [ %2211, %2204 ]
-  %2210 = phi i64 [ 0, %2776 ], [ %2212, %2204 ]
-  %2211 = add nsw i64 %2209, -1
-  %2212 = add i64 %2210, 60
-  %2213 = load i64, ptr %40, align 8
-  %2214 = tail call i64 @llvm.smin.i64(i64 %2213, i64 %2212)
-  %2215 = sub i64 %2214, %2210
-  %2216 = icmp slt i64 %2215, 1
-  br i1 %2216, label %2204, label %2798
-2217:
-  %2218 = icmp eq i64 %2312, 0
-  br i1 %2218, label %2204, label %2314
-2219:
-  br i1 %2783, label %2220, label %2253
+  %2086 = shl nsw i64 -1, %2084
+  %2087 = xor i64 %2086, -1
+  %2088 = ashr i64 %2083, 29
+  %2089 = and i64 %2088, -8
+  %2090 = add nsw i64 %2089, %2061
+  %2091 = lshr i64 %2083, 7
+  %2092 = and i64 %2091, 33554431
+  %2093 = add nsw i64 %2072, %2092
+  %2094 = inttoptr i64 %2093 to ptr
+  %2095 = load i64, ptr %2094, align 1
+  %2096 = and i64 %2085, 7
+  %2097 = ashr i64 %2095, %2096
+  %2098 = and i64 %2097, %2087
+  %2099 = shl nuw nsw i64 %2098, 3
+  %2100 = add i64 %2090, %2099
+  %2101 = inttoptr i64 %2100 to ptr
+  %2102 = load i64, ptr %2101, align 8
+  %2103 = add i64 %2080, %2047
+  %2104 = inttoptr i64 %2103 to ptr
+  %2105 = load i64, ptr %2104, align 8
+  %2106 = xor i64 %2105, %2102
+  %2107 = or i64 %2106, %2077
+  %2108 = icmp eq i64 %2079, %2055
+  br i1 %2108, label %2109, label %2076
+2109:
+  %2110 = icmp eq i64 %2107, 0
+  br i1 %2110, label %2111, label %2114
+2111:
+  %2112 = add i64 %2045, %2023
+  %2113 = inttoptr i64 %2112 to ptr
+  store i64 %2047, ptr %2113, align 8
+  br label %2114
+2114:
+  %2115 = icmp eq i64 %2043, 0
+  br i1 %2115, label %2026, label %2038
+2116:
+  %2117 = urem i64 %2021, 60
+  %2118 = icmp ne i64 %2117, 0
+  %2119 = udiv i64 %2021, 60
+  %2120 = zext i1 %2118 to i64
+  %2121 = add nuw nsw i64 %2119, %2120
+  %2122 = icmp eq i64 %2121, 0
+  br i1 %2122, label %2187, label %2123
+2123:
+  %2124 = inttoptr i64 %2024 to ptr
+  %2125 = add i64 %2024, 16
+  br label %2126
+2126:
+  %2127 = phi i64 [ %2121, %2123 ], [ %2129, %2026 ]
+  %2128 = phi i64 [ 0, %2123 ], [ %2130, %2026 ]
+  %2129 = add nsw i64 %2127, -1
+  %2130 = add i64 %2128, 60
+  %2131 = tail call i64 @llvm.smin.i64(i64 %2021, i64 %2130)
+  %2132 = sub i64 %2131, %2128
+  %2133 = icmp slt i64 %2132, 1
+  br i1 %2133, label %2026, label %2134
+2134:
+  %2135 = load i64, ptr %52, align 8
+  br label %2136
+2136:
+  %2137 = phi i64 [ 0, %2134 ], [ %2155, %2136 ]
+  %2138 = phi i64 [ %2132, %2134 ], [ %2140, %2136 ]
+  %2139 = phi i64 [ %2128, %2134 ], [ %2141, %2136 ]
+  %2140 = add nsw i64 %2138, -1
+  %2141 = add i64 %2139, 1
+  %2142 = shl i64 %2139, 3
+  %2143 = add i64 %2142, %2022
+  %2144 = inttoptr i64 %2143 to ptr
+  %2145 = load i64, ptr %2144, align 8
+  %2146 = inttoptr i64 %2145 to ptr
+  %2147 = load i32, ptr %2146, align 4
+  %2148 = zext i32 %2147 to i64
+  %2149 = icmp ne i32 %2147, 0
+  %2150 = icmp sge i64 %2135, %2148
+  %2151 = and i1 %2149, %2150
+  %2152 = zext i1 %2151 to i64
+  %2153 = sub nsw i64 %2139, %2128
+  %2154 = shl nuw i64 %2152, %2153
+  %2155 = or i64 %2154, %2137
+  %2156 = icmp samesign ugt i64 %2138, 1
+  br i1 %2156, label %2136, label %2028
+2157:
+  %2158 = phi i64 [ %2155, %2030 ], [ %2185, %2157 ]
+  %2159 = tail call i64 @llvm.cttz.i64(i64 %2158, i1 true)
+  %2160 = add nsw i64 %2159, %2128
+  %2161 = shl i64 %2160, 3
+  %2162 = add i64 %2161, %2022
+  %2163 = inttoptr i64 %2162 to ptr
+  %2164 = load i64, ptr %2163, align 8
+  %2165 = inttoptr i64 %2164 to ptr
+  %2166 = load i32, ptr %2165, align 4
+  %2167 = zext i32 %2166 to i64
+  %2168 = add nsw i64 %2167, -1
+  %2169 = ashr i64 %2168, %2031
+  %2170 = shl nsw i64 %2169, 3
+  %2171 = add i64 %2170, %2125
+  %2172 = inttoptr i64 %2171 to ptr
+  %2173 = load i64, ptr %2172, align 8
+  %2174 = add i64 %2173, 8
+  %2175 = inttoptr i64 %2174 to ptr
+  %2176 = load i64, ptr %2175, align 8
+  %2177 = add nsw i64 %2176, %2173
+  %2178 = and i64 %2168, %2033
+  %2179 = inttoptr i64 %2173 to ptr
+  %2180 = load i64, ptr %2179, align 8
+  %2181 = mul nsw i64 %2180, %2178
+  %2182 = add nsw i64 %2177, %2181
+  %2183 = inttoptr i64 %2182 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2183, i32 0, i32 3, i32 1)
+  %2184 = add nsw i64 %2158, -1
+  %2185 = and i64 %2184, %2158
+  %2186 = icmp eq i64 %2185, 0
+  br i1 %2186, label %2034, label %2157
+2187:
+  %2188 = load i64, ptr %1, align 8
+  %2189 = icmp sgt i64 %2188, 3
+  %2190 = load i64, ptr %41, align 8
+  %2191 = icmp slt i64 %2190, %2188
+  %2192 = select i1 %2189, i1 true, i1 %2191
+  %2193 = load i64, ptr %29, align 8
+  %2194 = load i64, ptr %27, align 8
+  %2195 = load i64, ptr %28, align 8
+  %2196 = load i64, ptr %45, align 8
+  %2197 = load i64, ptr %55, align 8
+  %2198 = load i64, ptr %59, align 8
+  %2199 = shl nuw i64 1, %2198
+  br i1 %2192, label %2200, label %2826
+2200:
+  %2201 = shl nsw i64 %2188, 3
+  %2202 = load i64, ptr %18, align 8
+  %2203 = load i64, ptr %40, align 8
+  %2204 = icmp slt i64 %2203, 1
+  br i1 %2204, label %2765, label %2771
+2205:
+  %2206 = phi i64 [ %2209, %2218 ], [ %2209, %2208 ], [ %2769, %2768 ]
+  %2207 = icmp sgt i64 %2210, 1
+  br i1 %2207, label %2208, label %2765
+2208:
+  %2209 = phi i64 [ %2202, %2778 ], [ %2206, %2205 ]
+  %2210 = phi i64 [ %2776, %2778 ], [ %2212, %2205 ]
+  %2211 = phi i64 [ 0, %2778 ], [ %2213, %2205 ]
+  %2212 = add nsw i64 %2210, -1
+  %2213 = add i64 %2211, 60
+  %2214 = load i64, ptr %40, align 8
+  %2215 = tail call i64 @llvm.smin.i64(i64 %2214, i64 %2213)
+  %2216 = sub i64 %2215, %2211
+  %2217 = icmp slt i64 %2216, 1
+  br i1 %2217, label %2205, label %2800
+2218:
+  %2219 = icmp eq i64 %2313, 0
+  br i1 %2219, label %2205, label %2315
 2220:
-  %2221 = phi i64 [ %2251, %2220 ], [ 0, %2219 ]
-  %2222 = phi i64 [ %2250, %2220 ], [ 0, %2219 ]
-  %2223 = shl nsw i64 %2221, 3
-  %2224 = add nsw i64 %2223, %2808
-  %2225 = add nsw i64 %2223, %2823
-  %2226 = inttoptr i64 %2224 to ptr
-  %2227 = load <4 x i64>, ptr %2226, align 8
-  %2228 = add i64 %2224, 32
-  %2229 = inttoptr i64 %2228 to ptr
-  %2230 = load <4 x i64>, ptr %2229, align 8
-  %2231 = add i64 %2224, 64
-  %2232 = inttoptr i64 %2231 to ptr
-  %2233 = load <4 x i64>, ptr %2232, align 8
-  %2234 = inttoptr i64 %2225 to ptr
-  %2235 = load <4 x i64>, ptr %2234, align 8
-  %2236 = add i64 %2225, 32
-  %2237 = inttoptr i64 %2236 to ptr
-  %2238 = load <4 x i64>, ptr %2237, align 8
-  %2239 = add i64 %2225, 64
-  %2240 = inttoptr i64 %2239 to ptr
-  %2241 = load <4 x i64>, ptr %2240, align 8
-  %2242 = icmp ne <4 x i64> %2227, %2235
-  %2243 = icmp ne <4 x i64> %2230, %2238
-  %2244 = or <4 x i1> %2242, %2243
-  %2245 = icmp ne <4 x i64> %2233, %2241
-  %2246 = or <4 x i1> %2244, %2245
-  %2247 = bitcast <4 x i1> %2246 to i4
-  %2248 = icmp ne i4 %2247, 0
-  %2249 = zext i1 %2248 to i64
-  %2250 = or i64 %2222, %2249
-  %2251 = add nuw nsw i64 %2221, 12
-  %2252 = icmp slt i64 %2251, %2782
-  br i1 %2252, label %2220, label %2253
-2253:
-  %2254 = phi i64 [ 0, %2219 ], [ %2250, %2220 ]
-  %2255 = add nsw i64 %2808, %2784
-  %2256 = add nsw i64 %2823, %2784
-  %2257 = inttoptr i64 %2255 to ptr
-  %2258 = load <4 x i64>, ptr %2257, align 8
-  %2259 = add i64 %2255, %2788
-  %2260 = inttoptr i64 %2259 to ptr
-  %2261 = load <4 x i64>, ptr %2260, align 8
-  %2262 = add i64 %2255, %2789
-  %2263 = inttoptr i64 %2262 to ptr
-  %2264 = load <4 x i64>, ptr %2263, align 8
-  %2265 = inttoptr i64 %2256 to ptr
-  %2266 = load <4 x i64>, ptr %2265, align 8
-  %2267 = add i64 %2256, %2788
-  %2268 = inttoptr i64 %2267 to ptr
-  %2269 = load <4 x i64>, ptr %2268, align 8
-  %2270 = add i64 %2256, %2789
-  %2271 = inttoptr i64 %2270 to ptr
-  %2272 = load <4 x i64>, ptr %2271, align 8
-  %2273 = icmp ne <4 x i64> %2258, %2266
-  %2274 = icmp ne <4 x i64> %2261, %2269
-  %2275 = or <4 x i1> %2273, %2274
-  %2276 = icmp ne <4 x i64> %2264, %2272
-  %2277 = or <4 x i1> %2275, %2276
-  %2278 = bitcast <4 x i1> %2277 to i4
-  %2279 = icmp ne i4 %2278, 0
-  %2280 = zext i1 %2279 to i64
-  %2281 = or i64 %2254, %2280
-  br label %2304
-2282:
-  br i1 %2779, label %2291, label %2283
+  br i1 %2785, label %2221, label %2254
+2221:
+  %2222 = phi i64 [ %2252, %2221 ], [ 0, %2220 ]
+  %2223 = phi i64 [ %2251, %2221 ], [ 0, %2220 ]
+  %2224 = shl nsw i64 %2222, 3
+  %2225 = add nsw i64 %2224, %2810
+  %2226 = add nsw i64 %2224, %2825
+  %2227 = inttoptr i64 %2225 to ptr
+  %2228 = load <4 x i64>, ptr %2227, align 8
+  %2229 = add i64 %2225, 32
+  %2230 = inttoptr i64 %2229 to ptr
+  %2231 = load <4 x i64>, ptr %2230, align 8
+  %2232 = add i64 %2225, 64
+  %2233 = inttoptr i64 %2232 to ptr
+  %2234 = load <4 x i64>, ptr %2233, align 8
+  %2235 = inttoptr i64 %2226 to ptr
+  %2236 = load <4 x i64>, ptr %2235, align 8
+  %2237 = add i64 %2226, 32
+  %2238 = inttoptr i64 %2237 to ptr
+  %2239 = load <4 x i64>, ptr %2238, align 8
+  %2240 = add i64 %2226, 64
+  %2241 = inttoptr i64 %2240 to ptr
+  %2242 = load <4 x i64>, ptr %2241, align 8
+  %2243 = icmp ne <4 x i64> %2228, %2236
+  %2244 = icmp ne <4 x i64> %2231, %2239
+  %2245 = or <4 x i1> %2243, %2244
+  %2246 = icmp ne <4 x i64> %2234, %2242
+  %2247 = or <4 x i1> %2245, %2246
+  %2248 = bitcast <4 x i1> %2247 to i4
+  %2249 = icmp ne i4 %2248, 0
+  %2250 = zext i1 %2249 to i64
+  %2251 = or i64 %2223, %2250
+  %2252 = add nuw nsw i64 %2222, 12
+  %2253 = icmp slt i64 %2252, %2784
+  br i1 %2253, label %2221, label %2254
+2254:
+  %2255 = phi i64 [ 0, %2220 ], [ %2251, %2221 ]
+  %2256 = add nsw i64 %2810, %2786
+  %2257 = add nsw i64 %2825, %2786
+  %2258 = inttoptr i64 %2256 to ptr
+  %2259 = load <4 x i64>, ptr %2258, align 8
+  %2260 = add i64 %2256, %2790
+  %2261 = inttoptr i64 %2260 to ptr
+  %2262 = load <4 x i64>, ptr %2261, align 8
+  %2263 = add i64 %2256, %2791
+  %2264 = inttoptr i64 %2263 to ptr
+  %2265 = load <4 x i64>, ptr %2264, align 8
+  %2266 = inttoptr i64 %2257 to ptr
+  %2267 = load <4 x i64>, ptr %2266, align 8
+  %2268 = add i64 %2257, %2790
+  %2269 = inttoptr i64 %2268 to ptr
+  %2270 = load <4 x i64>, ptr %2269, align 8
+  %2271 = add i64 %2257, %2791
+  %2272 = inttoptr i64 %2271 to ptr
+  %2273 = load <4 x i64>, ptr %2272, align 8
+  %2274 = icmp ne <4 x i64> %2259, %2267
+  %2275 = icmp ne <4 x i64> %2262, %2270
+  %2276 = or <4 x i1> %2274, %2275
+  %2277 = icmp ne <4 x i64> %2265, %2273
+  %2278 = or <4 x i1> %2276, %2277
+  %2279 = bitcast <4 x i1> %2278 to i4
+  %2280 = icmp ne i4 %2279, 0
+  %2281 = zext i1 %2280 to i64
+  %2282 = or i64 %2255, %2281
+  br label %2305
 2283:
-  %2284 = inttoptr i64 %2808 to ptr
-  %2285 = load <2 x i64>, ptr %2284, align 8
-  %2286 = inttoptr i64 %2823 to ptr
-  %2287 = load <2 x i64>, ptr %2286, align 8
-  %2288 = icmp ne <2 x i64> %2285, %2287
-  %2289 = bitcast <2 x i1> %2288 to i2
-  %2290 = zext i2 %2289 to i64
-  br label %2291
-2291:
-  %2292 = phi i64 [ %2290, %2283 ], [ 0, %2282 ]
-  %2293 = phi i64 [ 16, %2283 ], [ 0, %2282 ]
-  br i1 %2781, label %2304, label %2294
-2294:
-  %2295 = add i64 %2293, %2808
-  %2296 = inttoptr i64 %2295 to ptr
-  %2297 = load i64, ptr %2296, align 8
-  %2298 = add i64 %2293, %2823
-  %2299 = inttoptr i64 %2298 to ptr
-  %2300 = load i64, ptr %2299, align 8
-  %2301 = icmp ne i64 %2297, %2300
-  %2302 = zext i1 %2301 to i64
-  %2303 = or i64 %2292, %2302
-  br label %2304
-2304:
-  %2305 = phi i64 [ %2281, %2253 ], [ %2303, %2294 ], [ %2292, %2291 ]
-  %2306 = icmp ne i64 %2305, 0
-  %2307 = or i1 %2821, %2306
-  %2308 = zext i1 %2307 to i64
-  %2309 = or i64 %2820, %2308
-  %2310 = sub nsw i64 %2801, %2210
-  %2311 = shl nuw i64 %2309, %2310
-  %2312 = or i64 %2311, %2799
-  %2313 = icmp samesign ugt i64 %2800, 1
-  br i1 %2313, label %2798, label %2217
-2314:
-  %2315 = phi i64 [ %2320, %2766 ], [ %2312, %2217 ]
-  %2316 = phi i64 [ %2767, %2766 ], [ %2208, %2217 ]
-  %2317 = tail call i64 @llvm.cttz.i64(i64 %2315, i1 true)
-  %2318 = add nsw i64 %2317, %2210
-  %2319 = add nsw i64 %2315, -1
-  %2320 = and i64 %2319, %2315
-  %2321 = icmp slt i64 %2316, 0
-  br i1 %2321, label %2326, label %2322
-2322:
-  %2323 = shl i64 %2318, 2
-  %2324 = add i64 %2323, %2194
-  %2325 = inttoptr i64 %2324 to ptr
-  br label %2340
-2326:
-  %2327 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %2328 = shl i64 %2327, %2197
-  %2329 = load i64, ptr %61, align 8
-  %2330 = load i64, ptr %59, align 8
-  %2331 = ashr i64 %2328, %2330
-  %2332 = shl nsw i64 %2331, 6
-  %2333 = add nsw i64 %2332, %2329
-  %2334 = shl i64 %2318, 2
-  %2335 = add i64 %2334, %2194
-  %2336 = inttoptr i64 %2335 to ptr
-  %2337 = load i32, ptr %2336, align 4
-  %2338 = zext i32 %2337 to i64
-  %2339 = inttoptr i64 %2333 to ptr
-  store i64 %2338, ptr %2339, align 8
-  br label %2340
-2340:
-  %2341 = phi ptr [ %2325, %2322 ], [ %2336, %2326 ]
-  %2342 = phi i64 [ %2316, %2322 ], [ %2328, %2326 ]
-  %2343 = load i64, ptr %44, align 8
-  %2344 = shl i64 %2318, 3
-  %2345 = add i64 %2343, %2344
-  %2346 = inttoptr i64 %2345 to ptr
-  %2347 = load i64, ptr %2346, align 8
-  %2348 = and i64 %2347, -4294967296
-  %2349 = mul nsw i64 %2342, %2790
-  %2350 = add nsw i64 %2349, %2196
-  %2351 = load i64, ptr %51, align 8
-  %2352 = add i64 %2351, %2344
-  %2353 = inttoptr i64 %2352 to ptr
-  %2354 = load i64, ptr %2353, align 8
-  %2355 = add nsw i64 %2350, %2791
-  %2356 = inttoptr i64 %2355 to ptr
-  tail call void @llvm.prefetch.p0(ptr %2356, i32 0, i32 3, i32 1)
-  %2357 = load i64, ptr %47, align 8
-  %2358 = sub nsw i64 %2354, %2357
-  %2359 = shl i64 %2358, 29
-  %2360 = and i64 %2359, -4294967296
-  %2361 = load i32, ptr %2341, align 4
-  %2362 = zext i32 %2361 to i64
-  %2363 = or disjoint i64 %2360, %2362
-  %2364 = inttoptr i64 %2350 to ptr
-  store i64 %2363, ptr %2364, align 8
-  %2365 = mul nsw i64 %2318, %2200
-  %2366 = add nsw i64 %2365, %2193
-  %2367 = add nsw i64 %2350, 8
-  br i1 %2792, label %2379, label %2368
-2368:
-  %2369 = phi i64 [ %2377, %2368 ], [ 4, %2340 ]
-  %2370 = phi i64 [ %2369, %2368 ], [ 0, %2340 ]
-  %2371 = shl nsw i64 %2370, 3
-  %2372 = add nsw i64 %2371, %2366
-  %2373 = add nsw i64 %2371, %2367
-  %2374 = inttoptr i64 %2372 to ptr
-  %2375 = load <4 x i64>, ptr %2374, align 8
-  %2376 = inttoptr i64 %2373 to ptr
-  store <4 x i64> %2375, ptr %2376, align 8
-  %2377 = add nuw nsw i64 %2369, 4
-  %2378 = icmp sgt i64 %2377, %2187
-  br i1 %2378, label %2379, label %2368
-2379:
-  %2380 = phi i64 [ 0, %2340 ], [ %2369, %2368 ]
-  br i1 %2794, label %2389, label %2381
-2381:
-  %2382 = shl nsw i64 %2380, 3
-  %2383 = add nsw i64 %2382, %2366
-  %2384 = add nsw i64 %2382, %2367
-  %2385 = inttoptr i64 %2383 to ptr
-  %2386 = load <2 x i64>, ptr %2385, align 8
-  %2387 = inttoptr i64 %2384 to ptr
-  store <2 x i64> %2386, ptr %2387, align 8
-  %2388 = or disjoint i64 %2380, 2
-  br label %2389
-2389:
-  %2390 = phi i64 [ %2388, %2381 ], [ %2380, %2379 ]
-  br i1 %2796, label %2398, label %2391
-2391:
-  %2392 = shl i64 %2390, 3
-  %2393 = add i64 %2392, %2366
-  %2394 = inttoptr i64 %2393 to ptr
-  %2395 = load i64, ptr %2394, align 8
-  %2396 = add i64 %2392, %2367
-  %2397 = inttoptr i64 %2396 to ptr
-  store i64 %2395, ptr %2397, align 8
-  br label %2398
-2398:
-  %2399 = add nsw i64 %2342, 4026531841
-  %2400 = or i64 %2348, %2399
-  %2401 = inttoptr i64 %2354 to ptr
-  %2402 = load atomic i64, ptr %2401 acquire, align 8
-  %2403 = icmp eq i64 %2402, 0
-  br i1 %2403, label %2404, label %2407
-2404:
-  %2405 = cmpxchg ptr %2401, i64 0, i64 %2400 acq_rel acquire, align 8
-  %2406 = extractvalue { i64, i1 } %2405, 1
-  br i1 %2406, label %2751, label %2407
-2407:
-  %2408 = add i64 %2350, 4
-  %2409 = inttoptr i64 %2408 to ptr
-  %2410 = inttoptr i64 %2367 to ptr
-  br label %2411
-2411:
-  %2412 = phi i64 [ %2750, %2742 ], [ %2354, %2407 ]
-  %2413 = inttoptr i64 %2412 to ptr
-  br label %2414
-2414:
-  %2415 = load atomic i64, ptr %2413 acquire, align 8
-  %2416 = and i64 %2415, 4294967295
-  %2417 = load i64, ptr %47, align 8
-  %2418 = sub nsw i64 %2412, %2417
-  %2419 = lshr i64 %2418, 3
-  %2420 = trunc i64 %2419 to i32
-  store i32 %2420, ptr %2409, align 4
-  %2421 = icmp eq i64 %2415, 0
-  br i1 %2421, label %2422, label %2439
-2422:
-  %2423 = cmpxchg ptr %2413, i64 0, i64 %2400 acq_rel acquire, align 8
-  %2424 = extractvalue { i64, i1 } %2423, 1
-  br i1 %2424, label %2425, label %2732
-2425:
-  %2426 = load i64, ptr %47, align 8
-  %2427 = load i64, ptr %48, align 8
-  %2428 = sub nsw i64 64, %2427
-  %2429 = lshr i64 %2400, %2428
-  %2430 = shl i64 %2429, 6
-  %2431 = add i64 %2426, %2430
-  %2432 = sub i64 %2412, %2431
-  %2433 = shl i64 64, %2427
-  %2434 = add nsw i64 %2433, -1
-  %2435 = and i64 %2432, %2434
-  %2436 = ashr i64 %2435, 6
-  %2437 = load i64, ptr %62, align 8
-  %2438 = tail call i64 @llvm.smax.i64(i64 %2436, i64 %2437)
-  store i64 %2438, ptr %62, align 8
-  br label %2751
-2439:
-  %2440 = xor i64 %2415, %2400
-  %2441 = icmp ult i64 %2440, 4294967296
-  br i1 %2441, label %2442, label %2742
-2442:
-  %2443 = load i64, ptr %55, align 8
-  %2444 = load i64, ptr %1, align 8
-  %2445 = shl i64 %2444, 3
-  %2446 = add i64 %2445, 8
-  %2447 = add nsw i64 %2416, -4026531841
-  %2448 = mul nsw i64 %2446, %2447
-  %2449 = add nsw i64 %2448, %2443
-  %2450 = icmp samesign ult i64 %2416, 4026531841
-  br i1 %2450, label %2451, label %2621
-2451:
-  %2452 = add nsw i64 %2416, -1
-  %2453 = load i64, ptr %52, align 8
-  %2454 = icmp sgt i64 %2416, %2453
-  br i1 %2454, label %2455, label %2560
-2455:
-  %2456 = load i64, ptr %29, align 8
-  %2457 = mul nsw i64 %2445, %2452
-  %2458 = add nsw i64 %2456, %2457
-  %2459 = load i64, ptr %41, align 8
-  %2460 = icmp sgt i64 %2459, 3
-  br i1 %2460, label %2461, label %2532
-2461:
-  %2462 = tail call i64 @llvm.usub.sat.i64(i64 %2459, i64 12)
-  %2463 = icmp samesign ult i64 %2459, 13
-  br i1 %2463, label %2497, label %2464
-2464:
-  %2465 = phi i64 [ %2495, %2464 ], [ 0, %2461 ]
-  %2466 = phi i64 [ %2494, %2464 ], [ 0, %2461 ]
-  %2467 = shl nsw i64 %2465, 3
-  %2468 = add nsw i64 %2467, %2458
-  %2469 = add nsw i64 %2467, %2367
-  %2470 = inttoptr i64 %2468 to ptr
-  %2471 = load <4 x i64>, ptr %2470, align 8
-  %2472 = add i64 %2468, 32
-  %2473 = inttoptr i64 %2472 to ptr
-  %2474 = load <4 x i64>, ptr %2473, align 8
-  %2475 = add i64 %2468, 64
-  %2476 = inttoptr i64 %2475 to ptr
-  %2477 = load <4 x i64>, ptr %2476, align 8
-  %2478 = inttoptr i64 %2469 to ptr
-  %2479 = load <4 x i64>, ptr %2478, align 8
-  %2480 = add i64 %2469, 32
-  %2481 = inttoptr i64 %2480 to ptr
-  %2482 = load <4 x i64>, ptr %2481, align 8
-  %2483 = add i64 %2469, 64
-  %2484 = inttoptr i64 %2483 to ptr
-  %2485 = load <4 x i64>, ptr %2484, align 8
-  %2486 = icmp ne <4 x i64> %2471, %2479
-  %2487 = icmp ne <4 x i64> %2474, %2482
-  %2488 = or <4 x i1> %2486, %2487
-  %2489 = icmp ne <4 x i64> %2477, %2485
-  %2490 = or <4 x i1> %2488, %2489
-  %2491 = bitcast <4 x i1> %2490 to i4
-  %2492 = icmp ne i4 %2491, 0
-  %2493 = zext i1 %2492 to i64
-  %2494 = or i64 %2466, %2493
-  %2495 = add nuw nsw i64 %2465, 12
-  %2496 = icmp slt i64 %2495, %2462
-  br i1 %2496, label %2464, label %2497
-2497:
-  %2498 = phi i64 [ 0, %2461 ], [ %2494, %2464 ]
-  %2499 = shl nsw i64 %2462, 3
-  %2500 = add nsw i64 %2499, %2458
-  %2501 = add nsw i64 %2499, %2367
-  %2502 = sub nsw i64 %2459, %2462
-  %2503 = add nsw i64 %2502, -4
-  %2504 = inttoptr i64 %2500 to ptr
-  %2505 = load <4 x i64>, ptr %2504, align 8
-  %2506 = shl i64 %2503, 2
-  %2507 = and i64 %2506, -8
-  %2508 = add i64 %2507, %2500
-  %2509 = inttoptr i64 %2508 to ptr
-  %2510 = load <4 x i64>, ptr %2509, align 8
-  %2511 = shl i64 %2503, 3
-  %2512 = add i64 %2511, %2500
-  %2513 = inttoptr i64 %2512 to ptr
-  %2514 = load <4 x i64>, ptr %2513, align 8
-  %2515 = inttoptr i64 %2501 to ptr
-  %2516 = load <4 x i64>, ptr %2515, align 8
-  %2517 = add i64 %2507, %2501
-  %2518 = inttoptr i64 %2517 to ptr
-  %2519 = load <4 x i64>, ptr %2518, align 8
-  %2520 = add i64 %2511, %2501
-  %2521 = inttoptr i64 %2520 to ptr
-  %2522 = load <4 x i64>, ptr %2521, align 8
-  %2523 = icmp ne <4 x i64> %2505, %2516
-  %2524 = icmp ne <4 x i64> %2510, %2519
-  %2525 = or <4 x i1> %2523, %2524
-  %2526 = icmp ne <4 x i64> %2514, %2522
-  %2527 = or <4 x i1> %2525, %2526
-  %2528 = bitcast <4 x i1> %2527 to i4
-  %2529 = icmp ne i4 %2528, 0
-  %2530 = zext i1 %2529 to i64
-  %2531 = or i64 %2498, %2530
-  br label %2557
-2532:
-  %2533 = and i64 %2459, 2
-  %2534 = icmp eq i64 %2533, 0
-  br i1 %2534, label %2542, label %2535
-2535:
-  %2536 = inttoptr i64 %2458 to ptr
-  %2537 = load <2 x i64>, ptr %2536, align 8
-  %2538 = load <2 x i64>, ptr %2410, align 8
-  %2539 = icmp ne <2 x i64> %2537, %2538
-  %2540 = bitcast <2 x i1> %2539 to i2
-  %2541 = zext i2 %2540 to i64
-  br label %2542
-2542:
-  %2543 = phi i64 [ %2541, %2535 ], [ 0, %2532 ]
-  %2544 = phi i64 [ 16, %2535 ], [ 0, %2532 ]
-  %2545 = and i64 %2459, 1
-  %2546 = icmp eq i64 %2545, 0
-  br i1 %2546, label %2557, label %2547
-2547:
-  %2548 = add i64 %2544, %2458
-  %2549 = inttoptr i64 %2548 to ptr
-  %2550 = load i64, ptr %2549, align 8
-  %2551 = add i64 %2544, %2367
-  %2552 = inttoptr i64 %2551 to ptr
-  %2553 = load i64, ptr %2552, align 8
-  %2554 = icmp ne i64 %2550, %2553
-  %2555 = zext i1 %2554 to i64
-  %2556 = or i64 %2543, %2555
-  br label %2557
-2557:
-  %2558 = phi i64 [ %2531, %2497 ], [ %2556, %2547 ], [ %2543, %2542 ]
-  %2559 = icmp eq i64 %2558, 0
-  br i1 %2559, label %2766, label %2742
-2560:
-  %2561 = load i64, ptr %57, align 8
-  %2562 = add nsw i64 %2561, 1
-  store i64 %2562, ptr %57, align 8
-  %2563 = load i64, ptr %56, align 8
-  %2564 = load i64, ptr %41, align 8
-  %2565 = inttoptr i64 %2563 to ptr
-  %2566 = load i64, ptr %2565, align 8
-  %2567 = ashr i64 %2452, %2566
-  %2568 = shl nsw i64 %2567, 3
-  %2569 = add i64 %2563, 16
-  %2570 = add i64 %2569, %2568
-  %2571 = inttoptr i64 %2570 to ptr
-  %2572 = load i64, ptr %2571, align 8
-  %2573 = add i64 %2572, 8
-  %2574 = inttoptr i64 %2573 to ptr
-  %2575 = load i64, ptr %2574, align 8
-  %2576 = add nsw i64 %2575, %2572
-  %2577 = shl nsw i64 -1, %2566
-  %2578 = xor i64 %2577, -1
-  %2579 = and i64 %2452, %2578
-  %2580 = inttoptr i64 %2572 to ptr
-  %2581 = load i64, ptr %2580, align 8
-  %2582 = mul nsw i64 %2581, %2579
-  %2583 = add nsw i64 %2576, %2582
-  %2584 = icmp slt i64 %2564, 1
-  br i1 %2584, label %2766, label %2585
-2585:
-  %2586 = add i64 %2572, 16
-  br label %2587
-2587:
-  %2588 = phi i64 [ 0, %2585 ], [ %2617, %2587 ]
-  %2589 = phi i64 [ 0, %2585 ], [ %2590, %2587 ]
-  %2590 = add nuw nsw i64 %2589, 1
-  %2591 = shl i64 %2589, 3
-  %2592 = add i64 %2586, %2591
-  %2593 = inttoptr i64 %2592 to ptr
-  %2594 = load i64, ptr %2593, align 8
-  %2595 = and i64 %2594, 15
-  %2596 = lshr i64 %2594, 4
-  %2597 = lshr i64 %2594, 7
-  %2598 = and i64 %2597, 33554431
-  %2599 = add nsw i64 %2583, %2598
-  %2600 = inttoptr i64 %2599 to ptr
-  %2601 = load i64, ptr %2600, align 1
-  %2602 = and i64 %2596, 7
-  %2603 = ashr i64 %2601, %2602
-  %2604 = shl nsw i64 -1, %2595
-  %2605 = xor i64 %2604, -1
-  %2606 = and i64 %2603, %2605
-  %2607 = ashr i64 %2594, 32
-  %2608 = add nsw i64 %2606, %2607
-  %2609 = shl nsw i64 %2608, 3
-  %2610 = add i64 %2609, %2572
-  %2611 = inttoptr i64 %2610 to ptr
-  %2612 = load i64, ptr %2611, align 8
-  %2613 = add i64 %2591, %2367
-  %2614 = inttoptr i64 %2613 to ptr
-  %2615 = load i64, ptr %2614, align 8
-  %2616 = xor i64 %2615, %2612
-  %2617 = or i64 %2616, %2588
-  %2618 = icmp eq i64 %2590, %2564
-  br i1 %2618, label %2619, label %2587
-2619:
-  %2620 = icmp eq i64 %2617, 0
-  br i1 %2620, label %2766, label %2742
+  br i1 %2781, label %2292, label %2284
+2284:
+  %2285 = inttoptr i64 %2810 to ptr
+  %2286 = load <2 x i64>, ptr %2285, align 8
+  %2287 = inttoptr i64 %2825 to ptr
+  %2288 = load <2 x i64>, ptr %2287, align 8
+  %2289 = icmp ne <2 x i64> %2286, %2288
+  %2290 = bitcast <2 x i1> %2289 to i2
+  %2291 = zext i2 %2290 to i64
+  br label %2292
+2292:
+  %2293 = phi i64 [ %2291, %2284 ], [ 0, %2283 ]
+  %2294 = phi i64 [ 16, %2284 ], [ 0, %2283 ]
+  br i1 %2783, label %2305, label %2295
+2295:
+  %2296 = add i64 %2294, %2810
+  %2297 = inttoptr i64 %2296 to ptr
+  %2298 = load i64, ptr %2297, align 8
+  %2299 = add i64 %2294, %2825
+  %2300 = inttoptr i64 %2299 to ptr
+  %2301 = load i64, ptr %2300, align 8
+  %2302 = icmp ne i64 %2298, %2301
+  %2303 = zext i1 %2302 to i64
+  %2304 = or i64 %2293, %2303
+  br label %2305
+2305:
+  %2306 = phi i64 [ %2282, %2254 ], [ %2304, %2295 ], [ %2293, %2292 ]
+  %2307 = icmp ne i64 %2306, 0
+  %2308 = or i1 %2823, %2307
+  %2309 = zext i1 %2308 to i64
+  %2310 = or i64 %2822, %2309
+  %2311 = sub nsw i64 %2803, %2211
+  %2312 = shl nuw i64 %2310, %2311
+  %2313 = or i64 %2312, %2801
+  %2314 = icmp samesign ugt i64 %2802, 1
+  br i1 %2314, label %2800, label %2218
+2315:
+  %2316 = phi i64 [ %2321, %2768 ], [ %2313, %2218 ]
+  %2317 = phi i64 [ %2769, %2768 ], [ %2209, %2218 ]
+  %2318 = tail call i64 @llvm.cttz.i64(i64 %2316, i1 true)
+  %2319 = add nsw i64 %2318, %2211
+  %2320 = add nsw i64 %2316, -1
+  %2321 = and i64 %2320, %2316
+  %2322 = icmp slt i64 %2317, 0
+  br i1 %2322, label %2327, label %2323
+2323:
+  %2324 = shl i64 %2319, 2
+  %2325 = add i64 %2324, %2195
+  %2326 = inttoptr i64 %2325 to ptr
+  br label %2341
+2327:
+  %2328 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %2329 = shl i64 %2328, %2198
+  %2330 = load i64, ptr %61, align 8
+  %2331 = load i64, ptr %59, align 8
+  %2332 = ashr i64 %2329, %2331
+  %2333 = shl nsw i64 %2332, 6
+  %2334 = add nsw i64 %2333, %2330
+  %2335 = shl i64 %2319, 2
+  %2336 = add i64 %2335, %2195
+  %2337 = inttoptr i64 %2336 to ptr
+  %2338 = load i32, ptr %2337, align 4
+  %2339 = zext i32 %2338 to i64
+  %2340 = inttoptr i64 %2334 to ptr
+  store i64 %2339, ptr %2340, align 8
+  br label %2341
+2341:
+  %2342 = phi ptr [ %2326, %2323 ], [ %2337, %2327 ]
+  %2343 = phi i64 [ %2317, %2323 ], [ %2329, %2327 ]
+  %2344 = load i64, ptr %44, align 8
+  %2345 = shl i64 %2319, 3
+  %2346 = add i64 %2344, %2345
+  %2347 = inttoptr i64 %2346 to ptr
+  %2348 = load i64, ptr %2347, align 8
+  %2349 = and i64 %2348, -4294967296
+  %2350 = mul nsw i64 %2343, %2792
+  %2351 = add nsw i64 %2350, %2197
+  %2352 = load i64, ptr %51, align 8
+  %2353 = add i64 %2352, %2345
+  %2354 = inttoptr i64 %2353 to ptr
+  %2355 = load i64, ptr %2354, align 8
+  %2356 = add nsw i64 %2351, %2793
+  %2357 = inttoptr i64 %2356 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2357, i32 0, i32 3, i32 1)
+  %2358 = load i64, ptr %47, align 8
+  %2359 = sub nsw i64 %2355, %2358
+  %2360 = shl i64 %2359, 29
+  %2361 = and i64 %2360, -4294967296
+  %2362 = load i32, ptr %2342, align 4
+  %2363 = zext i32 %2362 to i64
+  %2364 = or disjoint i64 %2361, %2363
+  %2365 = inttoptr i64 %2351 to ptr
+  store i64 %2364, ptr %2365, align 8
+  %2366 = mul nsw i64 %2319, %2201
+  %2367 = add nsw i64 %2366, %2194
+  %2368 = add nsw i64 %2351, 8
+  br i1 %2794, label %2380, label %2369
+2369:
+  %2370 = phi i64 [ %2378, %2369 ], [ 4, %2341 ]
+  %2371 = phi i64 [ %2370, %2369 ], [ 0, %2341 ]
+  %2372 = shl nsw i64 %2371, 3
+  %2373 = add nsw i64 %2372, %2367
+  %2374 = add nsw i64 %2372, %2368
+  %2375 = inttoptr i64 %2373 to ptr
+  %2376 = load <4 x i64>, ptr %2375, align 8
+  %2377 = inttoptr i64 %2374 to ptr
+  store <4 x i64> %2376, ptr %2377, align 8
+  %2378 = add nuw nsw i64 %2370, 4
+  %2379 = icmp sgt i64 %2378, %2188
+  br i1 %2379, label %2380, label %2369
+2380:
+  %2381 = phi i64 [ 0, %2341 ], [ %2370, %2369 ]
+  br i1 %2796, label %2390, label %2382
+2382:
+  %2383 = shl nsw i64 %2381, 3
+  %2384 = add nsw i64 %2383, %2367
+  %2385 = add nsw i64 %2383, %2368
+  %2386 = inttoptr i64 %2384 to ptr
+  %2387 = load <2 x i64>, ptr %2386, align 8
+  %2388 = inttoptr i64 %2385 to ptr
+  store <2 x i64> %2387, ptr %2388, align 8
+  %2389 = or disjoint i64 %2381, 2
+  br label %2390
+2390:
+  %2391 = phi i64 [ %2389, %2382 ], [ %2381, %2380 ]
+  br i1 %2798, label %2399, label %2392
+2392:
+  %2393 = shl i64 %2391, 3
+  %2394 = add i64 %2393, %2367
+  %2395 = inttoptr i64 %2394 to ptr
+  %2396 = load i64, ptr %2395, align 8
+  %2397 = add i64 %2393, %2368
+  %2398 = inttoptr i64 %2397 to ptr
+  store i64 %2396, ptr %2398, align 8
+  br label %2399
+2399:
+  %2400 = add nsw i64 %2343, 4026531841
+  %2401 = or i64 %2349, %2400
+  %2402 = inttoptr i64 %2355 to ptr
+  %2403 = load atomic i64, ptr %2402 acquire, align 8
+  %2404 = icmp eq i64 %2403, 0
+  br i1 %2404, label %2405, label %2408
+2405:
+  %2406 = cmpxchg ptr %2402, i64 0, i64 %2401 acq_rel acquire, align 8
+  %2407 = extractvalue { i64, i1 } %2406, 1
+  br i1 %2407, label %2753, label %2408
+2408:
+  %2409 = add i64 %2351, 4
+  %2410 = inttoptr i64 %2409 to ptr
+  %2411 = inttoptr i64 %2368 to ptr
+  br label %2412
+2412:
+  %2413 = phi i64 [ %2752, %2744 ], [ %2355, %2408 ]
+  %2414 = inttoptr i64 %2413 to ptr
+  br label %2415
+2415:
+  %2416 = load atomic i64, ptr %2414 acquire, align 8
+  %2417 = and i64 %2416, 4294967295
+  %2418 = load i64, ptr %47, align 8
+  %2419 = sub nsw i64 %2413, %2418
+  %2420 = lshr i64 %2419, 3
+  %2421 = trunc i64 %2420 to i32
+  store i32 %2421, ptr %2410, align 4
+  %2422 = icmp eq i64 %2416, 0
+  br i1 %2422, label %2423, label %2440
+2423:
+  %2424 = cmpxchg ptr %2414, i64 0, i64 %2401 acq_rel acquire, align 8
+  %2425 = extractvalue { i64, i1 } %2424, 1
+  br i1 %2425, label %2426, label %2734
+2426:
+  %2427 = load i64, ptr %47, align 8
+  %2428 = load i64, ptr %48, align 8
+  %2429 = sub nsw i64 64, %2428
+  %2430 = lshr i64 %2401, %2429
+  %2431 = shl i64 %2430, 6
+  %2432 = add i64 %2427, %2431
+  %2433 = sub i64 %2413, %2432
+  %2434 = shl i64 64, %2428
+  %2435 = add nsw i64 %2434, -1
+  %2436 = and i64 %2433, %2435
+  %2437 = ashr i64 %2436, 6
+  %2438 = load i64, ptr %62, align 8
+  %2439 = tail call i64 @llvm.smax.i64(i64 %2437, i64 %2438)
+  store i64 %2439, ptr %62, align 8
+  br label %2753
+2440:
+  %2441 = xor i64 %2416, %2401
+  %2442 = icmp ult i64 %2441, 4294967296
+  br i1 %2442, label %2443, label %2744
+2443:
+  %2444 = load i64, ptr %55, align 8
+  %2445 = load i64, ptr %1, align 8
+  %2446 = shl i64 %2445, 3
+  %2447 = add i64 %2446, 8
+  %2448 = add nsw i64 %2417, -4026531841
+  %2449 = mul nsw i64 %2447, %2448
+  %2450 = add nsw i64 %2449, %2444
+  %2451 = icmp samesign ult i64 %2417, 4026531841
+  br i1 %2451, label %2452, label %2623
+2452:
+  %2453 = add nsw i64 %2417, -1
+  %2454 = load i64, ptr %52, align 8
+  %2455 = icmp sgt i64 %2417, %2454
+  br i1 %2455, label %2456, label %2561
+2456:
+  %2457 = load i64, ptr %29, align 8
+  %2458 = mul nsw i64 %2446, %2453
+  %2459 = add nsw i64 %2457, %2458
+  %2460 = load i64, ptr %41, align 8
+  %2461 = icmp sgt i64 %2460, 3
+  br i1 %2461, label %2462, label %2533
+2462:
+  %2463 = tail call i64 @llvm.usub.sat.i64(i64 %2460, i64 12)
+  %2464 = icmp samesign ult i64 %2460, 13
+  br i1 %2464, label %2498, label %2465
+2465:
+  %2466 = phi i64 [ %2496, %2465 ], [ 0, %2462 ]
+  %2467 = phi i64 [ %2495, %2465 ], [ 0, %2462 ]
+  %2468 = shl nsw i64 %2466, 3
+  %2469 = add nsw i64 %2468, %2459
+  %2470 = add nsw i64 %2468, %2368
+  %2471 = inttoptr i64 %2469 to ptr
+  %2472 = load <4 x i64>, ptr %2471, align 8
+  %2473 = add i64 %2469, 32
+  %2474 = inttoptr i64 %2473 to ptr
+  %2475 = load <4 x i64>, ptr %2474, align 8
+  %2476 = add i64 %2469, 64
+  %2477 = inttoptr i64 %2476 to ptr
+  %2478 = load <4 x i64>, ptr %2477, align 8
+  %2479 = inttoptr i64 %2470 to ptr
+  %2480 = load <4 x i64>, ptr %2479, align 8
+  %2481 = add i64 %2470, 32
+  %2482 = inttoptr i64 %2481 to ptr
+  %2483 = load <4 x i64>, ptr %2482, align 8
+  %2484 = add i64 %2470, 64
+  %2485 = inttoptr i64 %2484 to ptr
+  %2486 = load <4 x i64>, ptr %2485, align 8
+  %2487 = icmp ne <4 x i64> %2472, %2480
+  %2488 = icmp ne <4 x i64> %2475, %2483
+  %2489 = or <4 x i1> %2487, %2488
+  %2490 = icmp ne <4 x i64> %2478, %2486
+  %2491 = or <4 x i1> %2489, %2490
+  %2492 = bitcast <4 x i1> %2491 to i4
+  %2493 = icmp ne i4 %2492, 0
+  %2494 = zext i1 %2493 to i64
+  %2495 = or i64 %2467, %2494
+  %2496 = add nuw nsw i64 %2466, 12
+  %2497 = icmp slt i64 %2496, %2463
+  br i1 %2497, label %2465, label %2498
+2498:
+  %2499 = phi i64 [ 0, %2462 ], [ %2495, %2465 ]
+  %2500 = shl nsw i64 %2463, 3
+  %2501 = add nsw i64 %2500, %2459
+  %2502 = add nsw i64 %2500, %2368
+  %2503 = sub nsw i64 %2460, %2463
+  %2504 = add nsw i64 %2503, -4
+  %2505 = inttoptr i64 %2501 to ptr
+  %2506 = load <4 x i64>, ptr %2505, align 8
+  %2507 = shl i64 %2504, 2
+  %2508 = and i64 %2507, -8
+  %2509 = add i64 %2508, %2501
+  %2510 = inttoptr i64 %2509 to ptr
+  %2511 = load <4 x i64>, ptr %2510, align 8
+  %2512 = shl i64 %2504, 3
+  %2513 = add i64 %2512, %2501
+  %2514 = inttoptr i64 %2513 to ptr
+  %2515 = load <4 x i64>, ptr %2514, align 8
+  %2516 = inttoptr i64 %2502 to ptr
+  %2517 = load <4 x i64>, ptr %2516, align 8
+  %2518 = add i64 %2508, %2502
+  %2519 = inttoptr i64 %2518 to ptr
+  %2520 = load <4 x i64>, ptr %2519, align 8
+  %2521 = add i64 %2512, %2502
+  %2522 = inttoptr i64 %2521 to ptr
+  %2523 = load <4 x i64>, ptr %2522, align 8
+  %2524 = icmp ne <4 x i64> %2506, %2517
+  %2525 = icmp ne <4 x i64> %2511, %2520
+  %2526 = or <4 x i1> %2524, %2525
+  %2527 = icmp ne <4 x i64> %2515, %2523
+  %2528 = or <4 x i1> %2526, %2527
+  %2529 = bitcast <4 x i1> %2528 to i4
+  %2530 = icmp ne i4 %2529, 0
+  %2531 = zext i1 %2530 to i64
+  %2532 = or i64 %2499, %2531
+  br label %2558
+2533:
+  %2534 = and i64 %2460, 2
+  %2535 = icmp eq i64 %2534, 0
+  br i1 %2535, label %2543, label %2536
+2536:
+  %2537 = inttoptr i64 %2459 to ptr
+  %2538 = load <2 x i64>, ptr %2537, align 8
+  %2539 = load <2 x i64>, ptr %2411, align 8
+  %2540 = icmp ne <2 x i64> %2538, %2539
+  %2541 = bitcast <2 x i1> %2540 to i2
+  %2542 = zext i2 %2541 to i64
+  br label %2543
+2543:
+  %2544 = phi i64 [ %2542, %2536 ], [ 0, %2533 ]
+  %2545 = phi i64 [ 16, %2536 ], [ 0, %2533 ]
+  %2546 = and i64 %2460, 1
+  %2547 = icmp eq i64 %2546, 0
+  br i1 %2547, label %2558, label %2548
+2548:
+  %2549 = add i64 %2545, %2459
+  %2550 = inttoptr i64 %2549 to ptr
+  %2551 = load i64, ptr %2550, align 8
+  %2552 = add i64 %2545, %2368
+  %2553 = inttoptr i64 %2552 to ptr
+  %2554 = load i64, ptr %2553, align 8
+  %2555 = icmp ne i64 %2551, %2554
+  %2556 = zext i1 %2555 to i64
+  %2557 = or i64 %2544, %2556
+  br label %2558
+2558:
+  %2559 = phi i64 [ %2532, %2498 ], [ %2557, %2548 ], [ %2544, %2543 ]
+  %2560 = icmp eq i64 %2559, 0
+  br i1 %2560, label %2768, label %2744
+2561:
+  %2562 = load i64, ptr %57, align 8
+  %2563 = add nsw i64 %2562, 1
+  store i64 %2563, ptr %57, align 8
+  %2564 = load i64, ptr %56, align 8
+  %2565 = load i64, ptr %41, align 8
+  %2566 = inttoptr i64 %2564 to ptr
+  %2567 = load i64, ptr %2566, align 8
+  %2568 = ashr i64 %2453, %2567
+  %2569 = shl nsw i64 %2568, 3
+  %2570 = add i64 %2564, 16
+  %2571 = add i64 %2570, %2569
+  %2572 = inttoptr i64 %2571 to ptr
+  %2573 = load i64, ptr %2572, align 8
+  %2574 = add i64 %2573, 8
+  %2575 = inttoptr i64 %2574 to ptr
+  %2576 = load i64, ptr %2575, align 8
+  %2577 = add nsw i64 %2576, %2573
+  %2578 = shl nsw i64 -1, %2567
+  %2579 = xor i64 %2578, -1
+  %2580 = and i64 %2453, %2579
+  %2581 = inttoptr i64 %2573 to ptr
+  %2582 = load i64, ptr %2581, align 8
+  %2583 = mul nsw i64 %2582, %2580
+  %2584 = add nsw i64 %2577, %2583
+  %2585 = icmp slt i64 %2565, 1
+  br i1 %2585, label %2768, label %2586
+2586:
+  %2587 = add i64 %2573, 16
+  br label %2588
+2588:
+  %2589 = phi i64 [ 0, %2586 ], [ %2619, %2588 ]
+  %2590 = phi i64 [ 0, %2586 ], [ %2591, %2588 ]
+  %2591 = add nuw nsw i64 %2590, 1
+  %2592 = shl i64 %2590, 3
+  %2593 = add i64 %2587, %2592
+  %2594 = inttoptr i64 %2593 to ptr
+  %2595 = load i64, ptr %2594, align 8
+  %2596 = and i64 %2595, 15
+  %2597 = lshr i64 %2595, 4
+  %2598 = shl nsw i64 -1, %2596
+  %2599 = xor i64 %2598, -1
+  %2600 = ashr i64 %2595, 29
+  %2601 = and i64 %2600, -8
+  %2602 = add nsw i64 %2601, %2573
+  %2603 = lshr i64 %2595, 7
+  %2604 = and i64 %2603, 33554431
+  %2605 = add nsw i64 %2584, %2604
+  %2606 = inttoptr i64 %2605 to ptr
+  %2607 = load i64, ptr %2606, align 1
+  %2608 = and i64 %2597, 7
+  %2609 = ashr i64 %2607, %2608
+  %2610 = and i64 %2609, %2599
+  %2611 = shl nuw nsw i64 %2610, 3
+  %2612 = add i64 %2602, %2611
+  %2613 = inttoptr i64 %2612 to ptr
+  %2614 = load i64, ptr %2613, align 8
+  %2615 = add i64 %2592, %2368
+  %2616 = inttoptr i64 %2615 to ptr
+  %2617 = load i64, ptr %2616, align 8
+  %2618 = xor i64 %2617, %2614
+  %2619 = or i64 %2618, %2589
+  %2620 = icmp eq i64 %2591, %2565
+  br i1 %2620, label %2621, label %2588
 2621:
-  %2622 = add nsw i64 %2449, 8
-  %2623 = load i64, ptr %41, align 8
-  %2624 = icmp sgt i64 %2623, 3
-  br i1 %2624, label %2625, label %2696
-2625:
-  %2626 = tail call i64 @llvm.usub.sat.i64(i64 %2623, i64 12)
-  %2627 = icmp samesign ult i64 %2623, 13
-  br i1 %2627, label %2661, label %2628
-2628:
-  %2629 = phi i64 [ %2659, %2628 ], [ 0, %2625 ]
-  %2630 = phi i64 [ %2658, %2628 ], [ 0, %2625 ]
-  %2631 = shl nsw i64 %2629, 3
-  %2632 = add nsw i64 %2631, %2622
-  %2633 = add nsw i64 %2631, %2367
-  %2634 = inttoptr i64 %2632 to ptr
-  %2635 = load <4 x i64>, ptr %2634, align 8
-  %2636 = add i64 %2632, 32
-  %2637 = inttoptr i64 %2636 to ptr
-  %2638 = load <4 x i64>, ptr %2637, align 8
-  %2639 = add i64 %2632, 64
-  %2640 = inttoptr i64 %2639 to ptr
-  %2641 = load <4 x i64>, ptr %2640, align 8
-  %2642 = inttoptr i64 %2633 to ptr
+  %2622 = icmp eq i64 %2619, 0
+  br i1 %2622, label %2768, label %2744
+2623:
+  %2624 = add nsw i64 %2450, 8
+  %2625 = load i64, ptr %41, align 8
+  %2626 = icmp sgt i64 %2625, 3
+  br i1 %2626, label %2627, label %2698
+2627:
+  %2628 = tail call i64 @llvm.usub.sat.i64(i64 %2625, i64 12)
+  %2629 = icmp samesign ult i64 %2625, 13
+  br i1 %2629, label %2663, label %2630
+2630:
+  %2631 = phi i64 [ %2661, %2630 ], [ 0, %2627 ]
+  %2632 = phi i64 [ %2660, %2630 ], [ 0, %2627 ]
+  %2633 = shl nsw i64 %2631, 3
+  %2634 = add nsw i64 %2633, %2624
+  %2635 = add nsw i64 %2633, %2368
+  %2636 = inttoptr i64 %2634 to ptr
+  %2637 = load <4 x i64>, ptr %2636, align 8
+  %2638 = add i64 %2634, 32
+  %2639 = inttoptr i64 %2638 to ptr
+  %2640 = load <4 x i64>, ptr %2639, align 8
+  %2641 = add i64 %2634, 64
+  %2642 = inttoptr i64 %2641 to ptr
   %2643 = load <4 x i64>, ptr %2642, align 8
-  %2644 = add i64 %2633, 32
-  %2645 = inttoptr i64 %2644 to ptr
-  %2646 = load <4 x i64>, ptr %2645, align 8
-  %2647 = add i64 %2633, 64
-  %2648 = inttoptr i64 %2647 to ptr
-  %2649 = load <4 x i64>, ptr %2648, align 8
-  %2650 = icmp ne <4 x i64> %2635, %2643
-  %2651 = icmp ne <4 x i64> %2638, %2646
-  %2652 = or <4 x i1> %2650, %2651
-  %2653 = icmp ne <4 x i64> %2641, %2649
+  %2644 = inttoptr i64 %2635 to ptr
+  %2645 = load <4 x i64>, ptr %2644, align 8
+  %2646 = add i64 %2635, 32
+  %2647 = inttoptr i64 %2646 to ptr
+  %2648 = load <4 x i64>, ptr %2647, align 8
+  %2649 = add i64 %2635, 64
+  %2650 = inttoptr i64 %2649 to ptr
+  %2651 = load <4 x i64>, ptr %2650, align 8
+  %2652 = icmp ne <4 x i64> %2637, %2645
+  %2653 = icmp ne <4 x i64> %2640, %2648
   %2654 = or <4 x i1> %2652, %2653
-  %2655 = bitcast <4 x i1> %2654 to i4
-  %2656 = icmp ne i4 %2655, 0
-  %2657 = zext i1 %2656 to i64
-  %2658 = or i64 %2630, %2657
-  %2659 = add nuw nsw i64 %2629, 12
-  %2660 = icmp slt i64 %2659, %2626
-  br i1 %2660, label %2628, label %2661
-2661:
-  %2662 = phi i64 [ 0, %2625 ], [ %2658, %2628 ]
-  %2663 = shl nsw i64 %2626, 3
-  %2664 = add nsw i64 %2663, %2622
-  %2665 = add nsw i64 %2663, %2367
-  %2666 = sub nsw i64 %2623, %2626
-  %2667 = add nsw i64 %2666, -4
-  %2668 = inttoptr i64 %2664 to ptr
-  %2669 = load <4 x i64>, ptr %2668, align 8
-  %2670 = shl i64 %2667, 2
-  %2671 = and i64 %2670, -8
-  %2672 = add i64 %2671, %2664
-  %2673 = inttoptr i64 %2672 to ptr
-  %2674 = load <4 x i64>, ptr %2673, align 8
-  %2675 = shl i64 %2667, 3
-  %2676 = add i64 %2675, %2664
-  %2677 = inttoptr i64 %2676 to ptr
-  %2678 = load <4 x i64>, ptr %2677, align 8
-  %2679 = inttoptr i64 %2665 to ptr
+  %2655 = icmp ne <4 x i64> %2643, %2651
+  %2656 = or <4 x i1> %2654, %2655
+  %2657 = bitcast <4 x i1> %2656 to i4
+  %2658 = icmp ne i4 %2657, 0
+  %2659 = zext i1 %2658 to i64
+  %2660 = or i64 %2632, %2659
+  %2661 = add nuw nsw i64 %2631, 12
+  %2662 = icmp slt i64 %2661, %2628
+  br i1 %2662, label %2630, label %2663
+2663:
+  %2664 = phi i64 [ 0, %2627 ], [ %2660, %2630 ]
+  %2665 = shl nsw i64 %2628, 3
+  %2666 = add nsw i64 %2665, %2624
+  %2667 = add nsw i64 %2665, %2368
+  %2668 = sub nsw i64 %2625, %2628
+  %2669 = add nsw i64 %2668, -4
+  %2670 = inttoptr i64 %2666 to ptr
+  %2671 = load <4 x i64>, ptr %2670, align 8
+  %2672 = shl i64 %2669, 2
+  %2673 = and i64 %2672, -8
+  %2674 = add i64 %2673, %2666
+  %2675 = inttoptr i64 %2674 to ptr
+  %2676 = load <4 x i64>, ptr %2675, align 8
+  %2677 = shl i64 %2669, 3
+  %2678 = add i64 %2677, %2666
+  %2679 = inttoptr i64 %2678 to ptr
   %2680 = load <4 x i64>, ptr %2679, align 8
-  %2681 = add i64 %2671, %2665
-  %2682 = inttoptr i64 %2681 to ptr
-  %2683 = load <4 x i64>, ptr %2682, align 8
-  %2684 = add i64 %2675, %2665
-  %2685 = inttoptr i64 %2684 to ptr
-  %2686 = load <4 x i64>, ptr %2685, align 8
-  %2687 = icmp ne <4 x i64> %2669, %2680
-  %2688 = icmp ne <4 x i64> %2674, %2683
-  %2689 = or <4 x i1> %2687, %2688
-  %2690 = icmp ne <4 x i64> %2678, %2686
+  %2681 = inttoptr i64 %2667 to ptr
+  %2682 = load <4 x i64>, ptr %2681, align 8
+  %2683 = add i64 %2673, %2667
+  %2684 = inttoptr i64 %2683 to ptr
+  %2685 = load <4 x i64>, ptr %2684, align 8
+  %2686 = add i64 %2677, %2667
+  %2687 = inttoptr i64 %2686 to ptr
+  %2688 = load <4 x i64>, ptr %2687, align 8
+  %2689 = icmp ne <4 x i64> %2671, %2682
+  %2690 = icmp ne <4 x i64> %2676, %2685
   %2691 = or <4 x i1> %2689, %2690
-  %2692 = bitcast <4 x i1> %2691 to i4
-  %2693 = icmp ne i4 %2692, 0
-  %2694 = zext i1 %2693 to i64
-  %2695 = or i64 %2662, %2694
-  br label %2721
-2696:
-  %2697 = and i64 %2623, 2
-  %2698 = icmp eq i64 %2697, 0
-  br i1 %2698, label %2706, label %2699
-2699:
-  %2700 = inttoptr i64 %2622 to ptr
-  %2701 = load <2 x i64>, ptr %2700, align 8
-  %2702 = load <2 x i64>, ptr %2410, align 8
-  %2703 = icmp ne <2 x i64> %2701, %2702
-  %2704 = bitcast <2 x i1> %2703 to i2
-  %2705 = zext i2 %2704 to i64
-  br label %2706
-2706:
-  %2707 = phi i64 [ %2705, %2699 ], [ 0, %2696 ]
-  %2708 = phi i64 [ 16, %2699 ], [ 0, %2696 ]
-  %2709 = and i64 %2623, 1
-  %2710 = icmp eq i64 %2709, 0
-  br i1 %2710, label %2721, label %2711
-2711:
-  %2712 = add i64 %2708, %2622
-  %2713 = inttoptr i64 %2712 to ptr
-  %2714 = load i64, ptr %2713, align 8
-  %2715 = add i64 %2708, %2367
-  %2716 = inttoptr i64 %2715 to ptr
-  %2717 = load i64, ptr %2716, align 8
-  %2718 = icmp ne i64 %2714, %2717
-  %2719 = zext i1 %2718 to i64
-  %2720 = or i64 %2707, %2719
-  br label %2721
-2721:
-  %2722 = phi i64 [ %2695, %2661 ], [ %2720, %2711 ], [ %2707, %2706 ]
-  %2723 = icmp eq i64 %2722, 0
-  br i1 %2723, label %2724, label %2742
-2724:
-  %2725 = inttoptr i64 %2449 to ptr
-  %2726 = load i32, ptr %2725, align 4
-  %2727 = load i32, ptr %2364, align 4
-  %2728 = icmp ugt i32 %2726, %2727
-  br i1 %2728, label %2729, label %2766
-2729:
-  %2730 = cmpxchg ptr %2413, i64 %2415, i64 %2400 acq_rel acquire, align 8
-  %2731 = extractvalue { i64, i1 } %2730, 1
-  br i1 %2731, label %2733, label %2732
-2732:
-  br label %2414
-2733:
-  store i32 -1, ptr %2725, align 4
-  %2734 = load i64, ptr %61, align 8
-  %2735 = load i64, ptr %59, align 8
-  %2736 = lshr i64 %2447, %2735
-  %2737 = shl nuw nsw i64 %2736, 6
-  %2738 = add i64 %2734, 16
-  %2739 = add i64 %2738, %2737
-  %2740 = inttoptr i64 %2739 to ptr
-  %2741 = atomicrmw add ptr %2740, i64 1 acq_rel, align 8
-  br label %2751
-2742:
-  %2743 = load i64, ptr %47, align 8
-  %2744 = add nsw i64 %2412, 8
-  %2745 = sub i64 %2744, %2743
-  %2746 = load i64, ptr %48, align 8
-  %2747 = shl i64 64, %2746
-  %2748 = add nsw i64 %2747, -1
-  %2749 = and i64 %2748, %2745
-  %2750 = add nsw i64 %2749, %2743
-  br label %2411
-2751:
-  %2752 = add nsw i64 %2342, 1
-  %2753 = and i64 %2752, %2797
-  %2754 = icmp eq i64 %2753, 0
-  br i1 %2754, label %2755, label %2766
-2755:
-  %2756 = load i64, ptr %61, align 8
-  %2757 = load i64, ptr %59, align 8
-  %2758 = ashr i64 %2342, %2757
-  %2759 = shl nsw i64 %2758, 6
-  %2760 = add i64 %2756, 8
-  %2761 = add i64 %2760, %2759
-  %2762 = inttoptr i64 %2761 to ptr
-  store i64 %2198, ptr %2762, align 8
-  br label %2766
-2763:
-  %2764 = phi i64 [ %2201, %2769 ], [ %2201, %2199 ], [ %2205, %2204 ]
-  %2765 = icmp sgt i64 %2764, -1
-  br i1 %2765, label %4311, label %4322
-2766:
-  %2767 = phi i64 [ -1, %2755 ], [ %2752, %2751 ], [ %2342, %2557 ], [ %2342, %2560 ], [ %2342, %2619 ], [ %2342, %2724 ]
-  %2768 = icmp eq i64 %2320, 0
-  br i1 %2768, label %2204, label %2314
-2769:
-  %2770 = urem i64 %2202, 60
-  %2771 = icmp ne i64 %2770, 0
-  %2772 = udiv i64 %2202, 60
-  %2773 = zext i1 %2771 to i64
-  %2774 = add nuw nsw i64 %2772, %2773
-  %2775 = icmp eq i64 %2774, 0
-  br i1 %2775, label %2763, label %2776
-2776:
-  %2777 = icmp sgt i64 %2189, 3
-  %2778 = and i64 %2189, 2
-  %2779 = icmp eq i64 %2778, 0
-  %2780 = and i64 %2189, 1
+  %2692 = icmp ne <4 x i64> %2680, %2688
+  %2693 = or <4 x i1> %2691, %2692
+  %2694 = bitcast <4 x i1> %2693 to i4
+  %2695 = icmp ne i4 %2694, 0
+  %2696 = zext i1 %2695 to i64
+  %2697 = or i64 %2664, %2696
+  br label %2723
+2698:
+  %2699 = and i64 %2625, 2
+  %2700 = icmp eq i64 %2699, 0
+  br i1 %2700, label %2708, label %2701
+2701:
+  %2702 = inttoptr i64 %2624 to ptr
+  %2703 = load <2 x i64>, ptr %2702, align 8
+  %2704 = load <2 x i64>, ptr %2411, align 8
+  %2705 = icmp ne <2 x i64> %2703, %2704
+  %2706 = bitcast <2 x i1> %2705 to i2
+  %2707 = zext i2 %2706 to i64
+  br label %2708
+2708:
+  %2709 = phi i64 [ %2707, %2701 ], [ 0, %2698 ]
+  %2710 = phi i64 [ 16, %2701 ], [ 0, %2698 ]
+  %2711 = and i64 %2625, 1
+  %2712 = icmp eq i64 %2711, 0
+  br i1 %2712, label %2723, label %2713
+2713:
+  %2714 = add i64 %2710, %2624
+  %2715 = inttoptr i64 %2714 to ptr
+  %2716 = load i64, ptr %2715, align 8
+  %2717 = add i64 %2710, %2368
+  %2718 = inttoptr i64 %2717 to ptr
+  %2719 = load i64, ptr %2718, align 8
+  %2720 = icmp ne i64 %2716, %2719
+  %2721 = zext i1 %2720 to i64
+  %2722 = or i64 %2709, %2721
+  br label %2723
+2723:
+  %2724 = phi i64 [ %2697, %2663 ], [ %2722, %2713 ], [ %2709, %2708 ]
+  %2725 = icmp eq i64 %2724, 0
+  br i1 %2725, label %2726, label %2744
+2726:
+  %2727 = inttoptr i64 %2450 to ptr
+  %2728 = load i32, ptr %2727, align 4
+  %2729 = load i32, ptr %2365, align 4
+  %2730 = icmp ugt i32 %2728, %2729
+  br i1 %2730, label %2731, label %2768
+2731:
+  %2732 = cmpxchg ptr %2414, i64 %2416, i64 %2401 acq_rel acquire, align 8
+  %2733 = extractvalue { i64, i1 } %2732, 1
+  br i1 %2733, label %2735, label %2734
+2734:
+  br label %2415
+2735:
+  store i32 -1, ptr %2727, align 4
+  %2736 = load i64, ptr %61, align 8
+  %2737 = load i64, ptr %59, align 8
+  %2738 = lshr i64 %2448, %2737
+  %2739 = shl nuw nsw i64 %2738, 6
+  %2740 = add i64 %2736, 16
+  %2741 = add i64 %2740, %2739
+  %2742 = inttoptr i64 %2741 to ptr
+  %2743 = atomicrmw add ptr %2742, i64 1 acq_rel, align 8
+  br label %2753
+2744:
+  %2745 = load i64, ptr %47, align 8
+  %2746 = add nsw i64 %2413, 8
+  %2747 = sub i64 %2746, %2745
+  %2748 = load i64, ptr %48, align 8
+  %2749 = shl i64 64, %2748
+  %2750 = add nsw i64 %2749, -1
+  %2751 = and i64 %2750, %2747
+  %2752 = add nsw i64 %2751, %2745
+  br label %2412
+2753:
+  %2754 = add nsw i64 %2343, 1
+  %2755 = and i64 %2754, %2799
+  %2756 = icmp eq i64 %2755, 0
+  br i1 %2756, label %2757, label %2768
+2757:
+  %2758 = load i64, ptr %61, align 8
+  %2759 = load i64, ptr %59, align 8
+  %2760 = ashr i64 %2343, %2759
+  %2761 = shl nsw i64 %2760, 6
+  %2762 = add i64 %2758, 8
+  %2763 = add i64 %2762, %2761
+  %2764 = inttoptr i64 %2763 to ptr
+  store i64 %2199, ptr %2764, align 8
+  br label %2768
+2765:
+  %2766 = phi i64 [ %2202, %2771 ], [ %2202, %2200 ], [ %2206, %2205 ]
+  %2767 = icmp sgt i64 %2766, -1
+  br i1 %2767, label %4316, label %4327
+2768:
+  %2769 = phi i64 [ -1, %2757 ], [ %2754, %2753 ], [ %2343, %2558 ], [ %2343, %2561 ], [ %2343, %2621 ], [ %2343, %2726 ]
+  %2770 = icmp eq i64 %2321, 0
+  br i1 %2770, label %2205, label %2315
+2771:
+  %2772 = urem i64 %2203, 60
+  %2773 = icmp ne i64 %2772, 0
+  %2774 = udiv i64 %2203, 60
+  %2775 = zext i1 %2773 to i64
+  %2776 = add nuw nsw i64 %2774, %2775
+  %2777 = icmp eq i64 %2776, 0
+  br i1 %2777, label %2765, label %2778
+2778:
+  %2779 = icmp sgt i64 %2190, 3
+  %2780 = and i64 %2190, 2
   %2781 = icmp eq i64 %2780, 0
-  %2782 = tail call i64 @llvm.usub.sat.i64(i64 %2189, i64 12)
-  %2783 = icmp sgt i64 %2782, 0
-  %2784 = shl nsw i64 %2782, 3
-  %2785 = sub nsw i64 %2189, %2782
-  %2786 = add nsw i64 %2785, -4
-  %2787 = shl i64 %2786, 2
-  %2788 = and i64 %2787, -8
-  %2789 = shl i64 %2786, 3
-  %2790 = add nsw i64 %2200, 8
-  %2791 = shl nsw i64 %2790, 4
-  %2792 = icmp slt i64 %2187, 4
-  %2793 = and i64 %2187, 2
-  %2794 = icmp eq i64 %2793, 0
-  %2795 = and i64 %2187, 1
+  %2782 = and i64 %2190, 1
+  %2783 = icmp eq i64 %2782, 0
+  %2784 = tail call i64 @llvm.usub.sat.i64(i64 %2190, i64 12)
+  %2785 = icmp sgt i64 %2784, 0
+  %2786 = shl nsw i64 %2784, 3
+  %2787 = sub nsw i64 %2190, %2784
+  %2788 = add nsw i64 %2787, -4
+  %2789 = shl i64 %2788, 2
+  %2790 = and i64 %2789, -8
+  %2791 = shl i64 %2788, 3
+  %2792 = add nsw i64 %2201, 8
+  %2793 = shl nsw i64 %2792, 4
+  %2794 = icmp slt i64 %2188, 4
+  %2795 = and i64 %2188, 2
   %2796 = icmp eq i64 %2795, 0
-  %2797 = add nsw i64 %2198, -1
-  br label %2207
-2798:
-  %2799 = phi i64 [ %2312, %2304 ], [ 0, %2207 ]
-  %2800 = phi i64 [ %2802, %2304 ], [ %2215, %2207 ]
-  %2801 = phi i64 [ %2803, %2304 ], [ %2210, %2207 ]
-  %2802 = add nsw i64 %2800, -1
-  %2803 = add i64 %2801, 1
-  %2804 = shl i64 %2801, 3
-  %2805 = add i64 %2804, %2195
-  %2806 = inttoptr i64 %2805 to ptr
-  %2807 = load i64, ptr %2806, align 8
-  %2808 = and i64 %2807, -2
-  %2809 = shl i64 %2801, 2
-  %2810 = add i64 %2809, %2194
-  %2811 = inttoptr i64 %2810 to ptr
-  %2812 = load i32, ptr %2811, align 4
-  %2813 = shl i64 %2807, 3
-  %2814 = and i64 %2813, 8
-  %2815 = sub nsw i64 %2808, %2814
-  %2816 = inttoptr i64 %2815 to ptr
-  %2817 = load i32, ptr %2816, align 4
-  %2818 = icmp ult i32 %2812, %2817
-  %2819 = and i64 %2807, 1
-  %2820 = select i1 %2818, i64 %2819, i64 0
-  %2821 = icmp eq i64 %2808, %2192
-  %2822 = mul nsw i64 %2801, %2200
-  %2823 = add nsw i64 %2822, %2193
-  br i1 %2777, label %2219, label %2282
-2824:
-  %2825 = load i64, ptr %18, align 8
-  %2826 = load i64, ptr %40, align 8
-  %2827 = icmp slt i64 %2826, 1
-  switch i64 %2187, label %3806 [
-    i64 1, label %2828
-    i64 2, label %3315
+  %2797 = and i64 %2188, 1
+  %2798 = icmp eq i64 %2797, 0
+  %2799 = add nsw i64 %2199, -1
+  br label %2208
+2800:
+  %2801 = phi i64 [ %2313, %2305 ], [ 0, %2208 ]
+  %2802 = phi i64 [ %2804, %2305 ], [ %2216, %2208 ]
+  %2803 = phi i64 [ %2805, %2305 ], [ %2211, %2208 ]
+  %2804 = add nsw i64 %2802, -1
+  %2805 = add i64 %2803, 1
+  %2806 = shl i64 %2803, 3
+  %2807 = add i64 %2806, %2196
+  %2808 = inttoptr i64 %2807 to ptr
+  %2809 = load i64, ptr %2808, align 8
+  %2810 = and i64 %2809, -2
+  %2811 = shl i64 %2803, 2
+  %2812 = add i64 %2811, %2195
+  %2813 = inttoptr i64 %2812 to ptr
+  %2814 = load i32, ptr %2813, align 4
+  %2815 = shl i64 %2809, 3
+  %2816 = and i64 %2815, 8
+  %2817 = sub nsw i64 %2810, %2816
+  %2818 = inttoptr i64 %2817 to ptr
+  %2819 = load i32, ptr %2818, align 4
+  %2820 = icmp ult i32 %2814, %2819
+  %2821 = and i64 %2809, 1
+  %2822 = select i1 %2820, i64 %2821, i64 0
+  %2823 = icmp eq i64 %2810, %2193
+  %2824 = mul nsw i64 %2803, %2201
+  %2825 = add nsw i64 %2824, %2194
+  br i1 %2779, label %2220, label %2283
+2826:
+  %2827 = load i64, ptr %18, align 8
+  %2828 = load i64, ptr %40, align 8
+  %2829 = icmp slt i64 %2828, 1
+  switch i64 %2188, label %3810 [
+    i64 1, label %2830
+    i64 2, label %3318
   ]
-2828:
-  br i1 %2827, label %3263, label %3269
-2829:
-  %2830 = phi i64 [ %2833, %2842 ], [ %2833, %2832 ], [ %3267, %3266 ]
-  %2831 = icmp sgt i64 %2834, 1
-  br i1 %2831, label %2832, label %3263
-2832:
-  %2833 = phi i64 [ %2825, %3276 ], [ %2830, %2829 ]
-  %2834 = phi i64 [ %3274, %3276 ], [ %2836, %2829 ]
-  %2835 = phi i64 [ 0, %3276 ], [ %2837, %2829 ]
-  %2836 = add nsw i64 %2834, -1
-  %2837 = add i64 %2835, 60
-  %2838 = load i64, ptr %40, align 8
-  %2839 = tail call i64 @llvm.smin.i64(i64 %2838, i64 %2837)
-  %2840 = sub i64 %2839, %2835
-  %2841 = icmp slt i64 %2840, 1
-  br i1 %2841, label %2829, label %3278
-2842:
-  %2843 = icmp eq i64 %3313, 0
-  br i1 %2843, label %2829, label %2844
+2830:
+  br i1 %2829, label %3266, label %3272
+2831:
+  %2832 = phi i64 [ %2835, %2844 ], [ %2835, %2834 ], [ %3270, %3269 ]
+  %2833 = icmp sgt i64 %2836, 1
+  br i1 %2833, label %2834, label %3266
+2834:
+  %2835 = phi i64 [ %2827, %3279 ], [ %2832, %2831 ]
+  %2836 = phi i64 [ %3277, %3279 ], [ %2838, %2831 ]
+  %2837 = phi i64 [ 0, %3279 ], [ %2839, %2831 ]
+  %2838 = add nsw i64 %2836, -1
+  %2839 = add i64 %2837, 60
+  %2840 = load i64, ptr %40, align 8
+  %2841 = tail call i64 @llvm.smin.i64(i64 %2840, i64 %2839)
+  %2842 = sub i64 %2841, %2837
+  %2843 = icmp slt i64 %2842, 1
+  br i1 %2843, label %2831, label %3281
 2844:
-  %2845 = phi i64 [ %2850, %3266 ], [ %3313, %2842 ]
-  %2846 = phi i64 [ %3267, %3266 ], [ %2833, %2842 ]
-  %2847 = tail call i64 @llvm.cttz.i64(i64 %2845, i1 true)
-  %2848 = add nsw i64 %2847, %2835
-  %2849 = add nsw i64 %2845, -1
-  %2850 = and i64 %2849, %2845
-  %2851 = icmp slt i64 %2846, 0
-  br i1 %2851, label %2856, label %2852
-2852:
-  %2853 = shl i64 %2848, 2
-  %2854 = add i64 %2853, %2194
-  %2855 = inttoptr i64 %2854 to ptr
-  br label %2870
-2856:
-  %2857 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %2858 = shl i64 %2857, %2197
-  %2859 = load i64, ptr %61, align 8
-  %2860 = load i64, ptr %59, align 8
-  %2861 = ashr i64 %2858, %2860
-  %2862 = shl nsw i64 %2861, 6
-  %2863 = add nsw i64 %2862, %2859
-  %2864 = shl i64 %2848, 2
-  %2865 = add i64 %2864, %2194
-  %2866 = inttoptr i64 %2865 to ptr
-  %2867 = load i32, ptr %2866, align 4
-  %2868 = zext i32 %2867 to i64
-  %2869 = inttoptr i64 %2863 to ptr
-  store i64 %2868, ptr %2869, align 8
-  br label %2870
-2870:
-  %2871 = phi ptr [ %2855, %2852 ], [ %2866, %2856 ]
-  %2872 = phi i64 [ %2846, %2852 ], [ %2858, %2856 ]
-  %2873 = load i64, ptr %44, align 8
-  %2874 = shl i64 %2848, 3
-  %2875 = add i64 %2873, %2874
-  %2876 = inttoptr i64 %2875 to ptr
-  %2877 = load i64, ptr %2876, align 8
-  %2878 = and i64 %2877, -4294967296
-  %2879 = shl nsw i64 %2872, 4
-  %2880 = add nsw i64 %2879, %2196
-  %2881 = load i64, ptr %51, align 8
-  %2882 = add i64 %2881, %2874
-  %2883 = inttoptr i64 %2882 to ptr
-  %2884 = load i64, ptr %2883, align 8
-  %2885 = add nsw i64 %2880, 256
-  %2886 = inttoptr i64 %2885 to ptr
-  tail call void @llvm.prefetch.p0(ptr %2886, i32 0, i32 3, i32 1)
-  %2887 = load i64, ptr %47, align 8
-  %2888 = sub nsw i64 %2884, %2887
-  %2889 = shl i64 %2888, 29
-  %2890 = and i64 %2889, -4294967296
-  %2891 = load i32, ptr %2871, align 4
-  %2892 = zext i32 %2891 to i64
-  %2893 = or disjoint i64 %2890, %2892
-  %2894 = inttoptr i64 %2880 to ptr
-  store i64 %2893, ptr %2894, align 8
-  %2895 = add nsw i64 %2874, %2193
-  %2896 = add nsw i64 %2880, 8
-  %2897 = inttoptr i64 %2895 to ptr
-  %2898 = load i64, ptr %2897, align 8
-  %2899 = inttoptr i64 %2896 to ptr
-  store i64 %2898, ptr %2899, align 8
-  %2900 = add nsw i64 %2872, 4026531841
-  %2901 = or i64 %2878, %2900
-  %2902 = inttoptr i64 %2884 to ptr
-  %2903 = load atomic i64, ptr %2902 acquire, align 8
-  %2904 = icmp eq i64 %2903, 0
-  br i1 %2904, label %2905, label %2908
-2905:
-  %2906 = cmpxchg ptr %2902, i64 0, i64 %2901 acq_rel acquire, align 8
-  %2907 = extractvalue { i64, i1 } %2906, 1
-  br i1 %2907, label %3251, label %2908
-2908:
-  %2909 = add i64 %2880, 4
-  %2910 = inttoptr i64 %2909 to ptr
-  br label %2911
-2911:
-  %2912 = phi i64 [ %3250, %3242 ], [ %2884, %2908 ]
-  %2913 = inttoptr i64 %2912 to ptr
-  br label %2914
-2914:
-  %2915 = load atomic i64, ptr %2913 acquire, align 8
-  %2916 = and i64 %2915, 4294967295
-  %2917 = load i64, ptr %47, align 8
-  %2918 = sub nsw i64 %2912, %2917
-  %2919 = lshr i64 %2918, 3
-  %2920 = trunc i64 %2919 to i32
-  store i32 %2920, ptr %2910, align 4
-  %2921 = icmp eq i64 %2915, 0
-  br i1 %2921, label %2922, label %2939
-2922:
-  %2923 = cmpxchg ptr %2913, i64 0, i64 %2901 acq_rel acquire, align 8
-  %2924 = extractvalue { i64, i1 } %2923, 1
-  br i1 %2924, label %2925, label %3232
-2925:
-  %2926 = load i64, ptr %47, align 8
-  %2927 = load i64, ptr %48, align 8
-  %2928 = sub nsw i64 64, %2927
-  %2929 = lshr i64 %2901, %2928
-  %2930 = shl i64 %2929, 6
-  %2931 = add i64 %2926, %2930
-  %2932 = sub i64 %2912, %2931
-  %2933 = shl i64 64, %2927
-  %2934 = add nsw i64 %2933, -1
-  %2935 = and i64 %2932, %2934
-  %2936 = ashr i64 %2935, 6
-  %2937 = load i64, ptr %62, align 8
-  %2938 = tail call i64 @llvm.smax.i64(i64 %2936, i64 %2937)
-  store i64 %2938, ptr %62, align 8
-  br label %3251
-2939:
-  %2940 = xor i64 %2915, %2901
-  %2941 = icmp ult i64 %2940, 4294967296
-  br i1 %2941, label %2942, label %3242
-2942:
-  %2943 = load i64, ptr %55, align 8
-  %2944 = load i64, ptr %1, align 8
-  %2945 = shl i64 %2944, 3
-  %2946 = add i64 %2945, 8
-  %2947 = add nsw i64 %2916, -4026531841
-  %2948 = mul nsw i64 %2946, %2947
-  %2949 = add nsw i64 %2948, %2943
-  %2950 = icmp samesign ult i64 %2916, 4026531841
-  br i1 %2950, label %2951, label %3121
-2951:
-  %2952 = add nsw i64 %2916, -1
-  %2953 = load i64, ptr %52, align 8
-  %2954 = icmp sgt i64 %2916, %2953
-  br i1 %2954, label %2955, label %3060
-2955:
-  %2956 = load i64, ptr %29, align 8
-  %2957 = mul nsw i64 %2945, %2952
-  %2958 = add nsw i64 %2956, %2957
-  %2959 = load i64, ptr %41, align 8
-  %2960 = icmp sgt i64 %2959, 3
-  br i1 %2960, label %2961, label %3032
-2961:
-  %2962 = tail call i64 @llvm.usub.sat.i64(i64 %2959, i64 12)
-  %2963 = icmp samesign ult i64 %2959, 13
-  br i1 %2963, label %2997, label %2964
-2964:
-  %2965 = phi i64 [ %2995, %2964 ], [ 0, %2961 ]
-  %2966 = phi i64 [ %2994, %2964 ], [ 0, %2961 ]
-  %2967 = shl nsw i64 %2965, 3
-  %2968 = add nsw i64 %2967, %2958
-  %2969 = add nsw i64 %2967, %2896
-  %2970 = inttoptr i64 %2968 to ptr
-  %2971 = load <4 x i64>, ptr %2970, align 8
-  %2972 = add i64 %2968, 32
-  %2973 = inttoptr i64 %2972 to ptr
-  %2974 = load <4 x i64>, ptr %2973, align 8
-  %2975 = add i64 %2968, 64
-  %2976 = inttoptr i64 %2975 to ptr
-  %2977 = load <4 x i64>, ptr %2976, align 8
-  %2978 = inttoptr i64 %2969 to ptr
+  %2845 = icmp eq i64 %3316, 0
+  br i1 %2845, label %2831, label %2846
+2846:
+  %2847 = phi i64 [ %2852, %3269 ], [ %3316, %2844 ]
+  %2848 = phi i64 [ %3270, %3269 ], [ %2835, %2844 ]
+  %2849 = tail call i64 @llvm.cttz.i64(i64 %2847, i1 true)
+  %2850 = add nsw i64 %2849, %2837
+  %2851 = add nsw i64 %2847, -1
+  %2852 = and i64 %2851, %2847
+  %2853 = icmp slt i64 %2848, 0
+  br i1 %2853, label %2858, label %2854
+2854:
+  %2855 = shl i64 %2850, 2
+  %2856 = add i64 %2855, %2195
+  %2857 = inttoptr i64 %2856 to ptr
+  br label %2872
+2858:
+  %2859 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %2860 = shl i64 %2859, %2198
+  %2861 = load i64, ptr %61, align 8
+  %2862 = load i64, ptr %59, align 8
+  %2863 = ashr i64 %2860, %2862
+  %2864 = shl nsw i64 %2863, 6
+  %2865 = add nsw i64 %2864, %2861
+  %2866 = shl i64 %2850, 2
+  %2867 = add i64 %2866, %2195
+  %2868 = inttoptr i64 %2867 to ptr
+  %2869 = load i32, ptr %2868, align 4
+  %2870 = zext i32 %2869 to i64
+  %2871 = inttoptr i64 %2865 to ptr
+  store i64 %2870, ptr %2871, align 8
+  br label %2872
+2872:
+  %2873 = phi ptr [ %2857, %2854 ], [ %2868, %2858 ]
+  %2874 = phi i64 [ %2848, %2854 ], [ %2860, %2858 ]
+  %2875 = load i64, ptr %44, align 8
+  %2876 = shl i64 %2850, 3
+  %2877 = add i64 %2875, %2876
+  %2878 = inttoptr i64 %2877 to ptr
+  %2879 = load i64, ptr %2878, align 8
+  %2880 = and i64 %2879, -4294967296
+  %2881 = shl nsw i64 %2874, 4
+  %2882 = add nsw i64 %2881, %2197
+  %2883 = load i64, ptr %51, align 8
+  %2884 = add i64 %2883, %2876
+  %2885 = inttoptr i64 %2884 to ptr
+  %2886 = load i64, ptr %2885, align 8
+  %2887 = add nsw i64 %2882, 256
+  %2888 = inttoptr i64 %2887 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2888, i32 0, i32 3, i32 1)
+  %2889 = load i64, ptr %47, align 8
+  %2890 = sub nsw i64 %2886, %2889
+  %2891 = shl i64 %2890, 29
+  %2892 = and i64 %2891, -4294967296
+  %2893 = load i32, ptr %2873, align 4
+  %2894 = zext i32 %2893 to i64
+  %2895 = or disjoint i64 %2892, %2894
+  %2896 = inttoptr i64 %2882 to ptr
+  store i64 %2895, ptr %2896, align 8
+  %2897 = add nsw i64 %2876, %2194
+  %2898 = add nsw i64 %2882, 8
+  %2899 = inttoptr i64 %2897 to ptr
+  %2900 = load i64, ptr %2899, align 8
+  %2901 = inttoptr i64 %2898 to ptr
+  store i64 %2900, ptr %2901, align 8
+  %2902 = add nsw i64 %2874, 4026531841
+  %2903 = or i64 %2880, %2902
+  %2904 = inttoptr i64 %2886 to ptr
+  %2905 = load atomic i64, ptr %2904 acquire, align 8
+  %2906 = icmp eq i64 %2905, 0
+  br i1 %2906, label %2907, label %2910
+2907:
+  %2908 = cmpxchg ptr %2904, i64 0, i64 %2903 acq_rel acquire, align 8
+  %2909 = extractvalue { i64, i1 } %2908, 1
+  br i1 %2909, label %3254, label %2910
+2910:
+  %2911 = add i64 %2882, 4
+  %2912 = inttoptr i64 %2911 to ptr
+  br label %2913
+2913:
+  %2914 = phi i64 [ %3253, %3245 ], [ %2886, %2910 ]
+  %2915 = inttoptr i64 %2914 to ptr
+  br label %2916
+2916:
+  %2917 = load atomic i64, ptr %2915 acquire, align 8
+  %2918 = and i64 %2917, 4294967295
+  %2919 = load i64, ptr %47, align 8
+  %2920 = sub nsw i64 %2914, %2919
+  %2921 = lshr i64 %2920, 3
+  %2922 = trunc i64 %2921 to i32
+  store i32 %2922, ptr %2912, align 4
+  %2923 = icmp eq i64 %2917, 0
+  br i1 %2923, label %2924, label %2941
+2924:
+  %2925 = cmpxchg ptr %2915, i64 0, i64 %2903 acq_rel acquire, align 8
+  %2926 = extractvalue { i64, i1 } %2925, 1
+  br i1 %2926, label %2927, label %3235
+2927:
+  %2928 = load i64, ptr %47, align 8
+  %2929 = load i64, ptr %48, align 8
+  %2930 = sub nsw i64 64, %2929
+  %2931 = lshr i64 %2903, %2930
+  %2932 = shl i64 %2931, 6
+  %2933 = add i64 %2928, %2932
+  %2934 = sub i64 %2914, %2933
+  %2935 = shl i64 64, %2929
+  %2936 = add nsw i64 %2935, -1
+  %2937 = and i64 %2934, %2936
+  %2938 = ashr i64 %2937, 6
+  %2939 = load i64, ptr %62, align 8
+  %2940 = tail call i64 @llvm.smax.i64(i64 %2938, i64 %2939)
+  store i64 %2940, ptr %62, align 8
+  br label %3254
+2941:
+  %2942 = xor i64 %2917, %2903
+  %2943 = icmp ult i64 %2942, 4294967296
+  br i1 %2943, label %2944, label %3245
+2944:
+  %2945 = load i64, ptr %55, align 8
+  %2946 = load i64, ptr %1, align 8
+  %2947 = shl i64 %2946, 3
+  %2948 = add i64 %2947, 8
+  %2949 = add nsw i64 %2918, -4026531841
+  %2950 = mul nsw i64 %2948, %2949
+  %2951 = add nsw i64 %2950, %2945
+  %2952 = icmp samesign ult i64 %2918, 4026531841
+  br i1 %2952, label %2953, label %3124
+2953:
+  %2954 = add nsw i64 %2918, -1
+  %2955 = load i64, ptr %52, align 8
+  %2956 = icmp sgt i64 %2918, %2955
+  br i1 %2956, label %2957, label %3062
+2957:
+  %2958 = load i64, ptr %29, align 8
+  %2959 = mul nsw i64 %2947, %2954
+  %2960 = add nsw i64 %2958, %2959
+  %2961 = load i64, ptr %41, align 8
+  %2962 = icmp sgt i64 %2961, 3
+  br i1 %2962, label %2963, label %3034
+2963:
+  %2964 = tail call i64 @llvm.usub.sat.i64(i64 %2961, i64 12)
+  %2965 = icmp samesign ult i64 %2961, 13
+  br i1 %2965, label %2999, label %2966
+2966:
+  %2967 = phi i64 [ %2997, %2966 ], [ 0, %2963 ]
+  %2968 = phi i64 [ %2996, %2966 ], [ 0, %2963 ]
+  %2969 = shl nsw i64 %2967, 3
+  %2970 = add nsw i64 %2969, %2960
+  %2971 = add nsw i64 %2969, %2898
+  %2972 = inttoptr i64 %2970 to ptr
+  %2973 = load <4 x i64>, ptr %2972, align 8
+  %2974 = add i64 %2970, 32
+  %2975 = inttoptr i64 %2974 to ptr
+  %2976 = load <4 x i64>, ptr %2975, align 8
+  %2977 = add i64 %2970, 64
+  %2978 = inttoptr i64 %2977 to ptr
   %2979 = load <4 x i64>, ptr %2978, align 8
-  %2980 = add i64 %2969, 32
-  %2981 = inttoptr i64 %2980 to ptr
-  %2982 = load <4 x i64>, ptr %2981, align 8
-  %2983 = add i64 %2969, 64
-  %2984 = inttoptr i64 %2983 to ptr
-  %2985 = load <4 x i64>, ptr %2984, align 8
-  %2986 = icmp ne <4 x i64> %2971, %2979
-  %2987 = icmp ne <4 x i64> %2974, %2982
-  %2988 = or <4 x i1> %2986, %2987
-  %2989 = icmp ne <4 x i64> %2977, %2985
+  %2980 = inttoptr i64 %2971 to ptr
+  %2981 = load <4 x i64>, ptr %2980, align 8
+  %2982 = add i64 %2971, 32
+  %2983 = inttoptr i64 %2982 to ptr
+  %2984 = load <4 x i64>, ptr %2983, align 8
+  %2985 = add i64 %2971, 64
+  %2986 = inttoptr i64 %2985 to ptr
+  %2987 = load <4 x i64>, ptr %2986, align 8
+  %2988 = icmp ne <4 x i64> %2973, %2981
+  %2989 = icmp ne <4 x i64> %2976, %2984
   %2990 = or <4 x i1> %2988, %2989
-  %2991 = bitcast <4 x i1> %2990 to i4
-  %2992 = icmp ne i4 %2991, 0
-  %2993 = zext i1 %2992 to i64
-  %2994 = or i64 %2966, %2993
-  %2995 = add nuw nsw i64 %2965, 12
-  %2996 = icmp slt i64 %2995, %2962
-  br i1 %2996, label %2964, label %2997
-2997:
-  %2998 = phi i64 [ 0, %2961 ], [ %2994, %2964 ]
-  %2999 = shl nsw i64 %2962, 3
-  %3000 = add nsw i64 %2999, %2958
-  %3001 = add nsw i64 %2999, %2896
-  %3002 = sub nsw i64 %2959, %2962
-  %3003 = add nsw i64 %3002, -4
-  %3004 = inttoptr i64 %3000 to ptr
-  %3005 = load <4 x i64>, ptr %3004, align 8
-  %3006 = shl i64 %3003, 2
-  %3007 = and i64 %3006, -8
-  %3008 = add i64 %3007, %3000
-  %3009 = inttoptr i64 %3008 to ptr
-  %3010 = load <4 x i64>, ptr %3009, align 8
-  %3011 = shl i64 %3003, 3
-  %3012 = add i64 %3011, %3000
-  %3013 = inttoptr i64 %3012 to ptr
-  %3014 = load <4 x i64>, ptr %3013, align 8
-  %3015 = inttoptr i64 %3001 to ptr
+  %2991 = icmp ne <4 x i64> %2979, %2987
+  %2992 = or <4 x i1> %2990, %2991
+  %2993 = bitcast <4 x i1> %2992 to i4
+  %2994 = icmp ne i4 %2993, 0
+  %2995 = zext i1 %2994 to i64
+  %2996 = or i64 %2968, %2995
+  %2997 = add nuw nsw i64 %2967, 12
+  %2998 = icmp slt i64 %2997, %2964
+  br i1 %2998, label %2966, label %2999
+2999:
+  %3000 = phi i64 [ 0, %2963 ], [ %2996, %2966 ]
+  %3001 = shl nsw i64 %2964, 3
+  %3002 = add nsw i64 %3001, %2960
+  %3003 = add nsw i64 %3001, %2898
+  %3004 = sub nsw i64 %2961, %2964
+  %3005 = add nsw i64 %3004, -4
+  %3006 = inttoptr i64 %3002 to ptr
+  %3007 = load <4 x i64>, ptr %3006, align 8
+  %3008 = shl i64 %3005, 2
+  %3009 = and i64 %3008, -8
+  %3010 = add i64 %3009, %3002
+  %3011 = inttoptr i64 %3010 to ptr
+  %3012 = load <4 x i64>, ptr %3011, align 8
+  %3013 = shl i64 %3005, 3
+  %3014 = add i64 %3013, %3002
+  %3015 = inttoptr i64 %3014 to ptr
   %3016 = load <4 x i64>, ptr %3015, align 8
-  %3017 = add i64 %3007, %3001
-  %3018 = inttoptr i64 %3017 to ptr
-  %3019 = load <4 x i64>, ptr %3018, align 8
-  %3020 = add i64 %3011, %3001
-  %3021 = inttoptr i64 %3020 to ptr
-  %3022 = load <4 x i64>, ptr %3021, align 8
-  %3023 = icmp ne <4 x i64> %3005, %3016
-  %3024 = icmp ne <4 x i64> %3010, %3019
-  %3025 = or <4 x i1> %3023, %3024
-  %3026 = icmp ne <4 x i64> %3014, %3022
+  %3017 = inttoptr i64 %3003 to ptr
+  %3018 = load <4 x i64>, ptr %3017, align 8
+  %3019 = add i64 %3009, %3003
+  %3020 = inttoptr i64 %3019 to ptr
+  %3021 = load <4 x i64>, ptr %3020, align 8
+  %3022 = add i64 %3013, %3003
+  %3023 = inttoptr i64 %3022 to ptr
+  %3024 = load <4 x i64>, ptr %3023, align 8
+  %3025 = icmp ne <4 x i64> %3007, %3018
+  %3026 = icmp ne <4 x i64> %3012, %3021
   %3027 = or <4 x i1> %3025, %3026
-  %3028 = bitcast <4 x i1> %3027 to i4
-  %3029 = icmp ne i4 %3028, 0
-  %3030 = zext i1 %3029 to i64
-  %3031 = or i64 %2998, %3030
-  br label %3057
-3032:
-  %3033 = and i64 %2959, 2
-  %3034 = icmp eq i64 %3033, 0
-  br i1 %3034, label %3042, label %3035
-3035:
-  %3036 = inttoptr i64 %2958 to ptr
-  %3037 = load <2 x i64>, ptr %3036, align 8
-  %3038 = load <2 x i64>, ptr %2899, align 8
-  %3039 = icmp ne <2 x i64> %3037, %3038
-  %3040 = bitcast <2 x i1> %3039 to i2
-  %3041 = zext i2 %3040 to i64
-  br label %3042
-3042:
-  %3043 = phi i64 [ %3041, %3035 ], [ 0, %3032 ]
-  %3044 = phi i64 [ 16, %3035 ], [ 0, %3032 ]
-  %3045 = and i64 %2959, 1
-  %3046 = icmp eq i64 %3045, 0
-  br i1 %3046, label %3057, label %3047
-3047:
-  %3048 = add i64 %3044, %2958
-  %3049 = inttoptr i64 %3048 to ptr
-  %3050 = load i64, ptr %3049, align 8
-  %3051 = add i64 %3044, %2896
-  %3052 = inttoptr i64 %3051 to ptr
-  %3053 = load i64, ptr %3052, align 8
-  %3054 = icmp ne i64 %3050, %3053
-  %3055 = zext i1 %3054 to i64
-  %3056 = or i64 %3043, %3055
-  br label %3057
-3057:
-  %3058 = phi i64 [ %3031, %2997 ], [ %3056, %3047 ], [ %3043, %3042 ]
-  %3059 = icmp eq i64 %3058, 0
-  br i1 %3059, label %3266, label %3242
-3060:
-  %3061 = load i64, ptr %57, align 8
-  %3062 = add nsw i64 %3061, 1
-  store i64 %3062, ptr %57, align 8
-  %3063 = load i64, ptr %56, align 8
-  %3064 = load i64, ptr %41, align 8
-  %3065 = inttoptr i64 %3063 to ptr
-  %3066 = load i64, ptr %3065, align 8
-  %3067 = ashr i64 %2952, %3066
-  %3068 = shl nsw i64 %3067, 3
-  %3069 = add i64 %3063, 16
-  %3070 = add i64 %3069, %3068
-  %3071 = inttoptr i64 %3070 to ptr
-  %3072 = load i64, ptr %3071, align 8
-  %3073 = add i64 %3072, 8
-  %3074 = inttoptr i64 %3073 to ptr
-  %3075 = load i64, ptr %3074, align 8
-  %3076 = add nsw i64 %3075, %3072
-  %3077 = shl nsw i64 -1, %3066
-  %3078 = xor i64 %3077, -1
-  %3079 = and i64 %2952, %3078
-  %3080 = inttoptr i64 %3072 to ptr
-  %3081 = load i64, ptr %3080, align 8
-  %3082 = mul nsw i64 %3081, %3079
-  %3083 = add nsw i64 %3076, %3082
-  %3084 = icmp slt i64 %3064, 1
-  br i1 %3084, label %3266, label %3085
-3085:
-  %3086 = add i64 %3072, 16
-  br label %3087
+  %3028 = icmp ne <4 x i64> %3016, %3024
+  %3029 = or <4 x i1> %3027, %3028
+  %3030 = bitcast <4 x i1> %3029 to i4
+  %3031 = icmp ne i4 %3030, 0
+  %3032 = zext i1 %3031 to i64
+  %3033 = or i64 %3000, %3032
+  br label %3059
+3034:
+  %3035 = and i64 %2961, 2
+  %3036 = icmp eq i64 %3035, 0
+  br i1 %3036, label %3044, label %3037
+3037:
+  %3038 = inttoptr i64 %2960 to ptr
+  %3039 = load <2 x i64>, ptr %3038, align 8
+  %3040 = load <2 x i64>, ptr %2901, align 8
+  %3041 = icmp ne <2 x i64> %3039, %3040
+  %3042 = bitcast <2 x i1> %3041 to i2
+  %3043 = zext i2 %3042 to i64
+  br label %3044
+3044:
+  %3045 = phi i64 [ %3043, %3037 ], [ 0, %3034 ]
+  %3046 = phi i64 [ 16, %3037 ], [ 0, %3034 ]
+  %3047 = and i64 %2961, 1
+  %3048 = icmp eq i64 %3047, 0
+  br i1 %3048, label %3059, label %3049
+3049:
+  %3050 = add i64 %3046, %2960
+  %3051 = inttoptr i64 %3050 to ptr
+  %3052 = load i64, ptr %3051, align 8
+  %3053 = add i64 %3046, %2898
+  %3054 = inttoptr i64 %3053 to ptr
+  %3055 = load i64, ptr %3054, align 8
+  %3056 = icmp ne i64 %3052, %3055
+  %3057 = zext i1 %3056 to i64
+  %3058 = or i64 %3045, %3057
+  br label %3059
+3059:
+  %3060 = phi i64 [ %3033, %2999 ], [ %3058, %3049 ], [ %3045, %3044 ]
+  %3061 = icmp eq i64 %3060, 0
+  br i1 %3061, label %3269, label %3245
+3062:
+  %3063 = load i64, ptr %57, align 8
+  %3064 = add nsw i64 %3063, 1
+  store i64 %3064, ptr %57, align 8
+  %3065 = load i64, ptr %56, align 8
+  %3066 = load i64, ptr %41, align 8
+  %3067 = inttoptr i64 %3065 to ptr
+  %3068 = load i64, ptr %3067, align 8
+  %3069 = ashr i64 %2954, %3068
+  %3070 = shl nsw i64 %3069, 3
+  %3071 = add i64 %3065, 16
+  %3072 = add i64 %3071, %3070
+  %3073 = inttoptr i64 %3072 to ptr
+  %3074 = load i64, ptr %3073, align 8
+  %3075 = add i64 %3074, 8
+  %3076 = inttoptr i64 %3075 to ptr
+  %3077 = load i64, ptr %3076, align 8
+  %3078 = add nsw i64 %3077, %3074
+  %3079 = shl nsw i64 -1, %3068
+  %3080 = xor i64 %3079, -1
+  %3081 = and i64 %2954, %3080
+  %3082 = inttoptr i64 %3074 to ptr
+  %3083 = load i64, ptr %3082, align 8
+  %3084 = mul nsw i64 %3083, %3081
+  %3085 = add nsw i64 %3078, %3084
+  %3086 = icmp slt i64 %3066, 1
+  br i1 %3086, label %3269, label %3087
 3087:
-  %3088 = phi i64 [ 0, %3085 ], [ %3117, %3087 ]
-  %3089 = phi i64 [ 0, %3085 ], [ %3090, %3087 ]
-  %3090 = add nuw nsw i64 %3089, 1
-  %3091 = shl i64 %3089, 3
-  %3092 = add i64 %3086, %3091
-  %3093 = inttoptr i64 %3092 to ptr
-  %3094 = load i64, ptr %3093, align 8
-  %3095 = and i64 %3094, 15
-  %3096 = lshr i64 %3094, 4
-  %3097 = lshr i64 %3094, 7
-  %3098 = and i64 %3097, 33554431
-  %3099 = add nsw i64 %3083, %3098
-  %3100 = inttoptr i64 %3099 to ptr
-  %3101 = load i64, ptr %3100, align 1
-  %3102 = and i64 %3096, 7
-  %3103 = ashr i64 %3101, %3102
-  %3104 = shl nsw i64 -1, %3095
-  %3105 = xor i64 %3104, -1
-  %3106 = and i64 %3103, %3105
-  %3107 = ashr i64 %3094, 32
-  %3108 = add nsw i64 %3106, %3107
-  %3109 = shl nsw i64 %3108, 3
-  %3110 = add i64 %3109, %3072
-  %3111 = inttoptr i64 %3110 to ptr
-  %3112 = load i64, ptr %3111, align 8
-  %3113 = add i64 %3091, %2896
+  %3088 = add i64 %3074, 16
+  br label %3089
+3089:
+  %3090 = phi i64 [ 0, %3087 ], [ %3120, %3089 ]
+  %3091 = phi i64 [ 0, %3087 ], [ %3092, %3089 ]
+  %3092 = add nuw nsw i64 %3091, 1
+  %3093 = shl i64 %3091, 3
+  %3094 = add i64 %3088, %3093
+  %3095 = inttoptr i64 %3094 to ptr
+  %3096 = load i64, ptr %3095, align 8
+  %3097 = and i64 %3096, 15
+  %3098 = lshr i64 %3096, 4
+  %3099 = shl nsw i64 -1, %3097
+  %3100 = xor i64 %3099, -1
+  %3101 = ashr i64 %3096, 29
+  %3102 = and i64 %3101, -8
+  %3103 = add nsw i64 %3102, %3074
+  %3104 = lshr i64 %3096, 7
+  %3105 = and i64 %3104, 33554431
+  %3106 = add nsw i64 %3085, %3105
+  %3107 = inttoptr i64 %3106 to ptr
+  %3108 = load i64, ptr %3107, align 1
+  %3109 = and i64 %3098, 7
+  %3110 = ashr i64 %3108, %3109
+  %3111 = and i64 %3110, %3100
+  %3112 = shl nuw nsw i64 %3111, 3
+  %3113 = add i64 %3103, %3112
   %3114 = inttoptr i64 %3113 to ptr
   %3115 = load i64, ptr %3114, align 8
-  %3116 = xor i64 %3115, %3112
-  %3117 = or i64 %3116, %3088
-  %3118 = icmp eq i64 %3090, %3064
-  br i1 %3118, label %3119, label %3087
-3119:
-  %3120 = icmp eq i64 %3117, 0
-  br i1 %3120, label %3266, label %3242
-3121:
-  %3122 = add nsw i64 %2949, 8
-  %3123 = load i64, ptr %41, align 8
-  %3124 = icmp sgt i64 %3123, 3
-  br i1 %3124, label %3125, label %3196
-3125:
-  %3126 = tail call i64 @llvm.usub.sat.i64(i64 %3123, i64 12)
-  %3127 = icmp samesign ult i64 %3123, 13
-  br i1 %3127, label %3161, label %3128
+  %3116 = add i64 %3093, %2898
+  %3117 = inttoptr i64 %3116 to ptr
+  %3118 = load i64, ptr %3117, align 8
+  %3119 = xor i64 %3118, %3115
+  %3120 = or i64 %3119, %3090
+  %3121 = icmp eq i64 %3092, %3066
+  br i1 %3121, label %3122, label %3089
+3122:
+  %3123 = icmp eq i64 %3120, 0
+  br i1 %3123, label %3269, label %3245
+3124:
+  %3125 = add nsw i64 %2951, 8
+  %3126 = load i64, ptr %41, align 8
+  %3127 = icmp sgt i64 %3126, 3
+  br i1 %3127, label %3128, label %3199
 3128:
-  %3129 = phi i64 [ %3159, %3128 ], [ 0, %3125 ]
-  %3130 = phi i64 [ %3158, %3128 ], [ 0, %3125 ]
-  %3131 = shl nsw i64 %3129, 3
-  %3132 = add nsw i64 %3131, %3122
-  %3133 = add nsw i64 %3131, %2896
-  %3134 = inttoptr i64 %3132 to ptr
-  %3135 = load <4 x i64>, ptr %3134, align 8
-  %3136 = add i64 %3132, 32
-  %3137 = inttoptr i64 %3136 to ptr
+  %3129 = tail call i64 @llvm.usub.sat.i64(i64 %3126, i64 12)
+  %3130 = icmp samesign ult i64 %3126, 13
+  br i1 %3130, label %3164, label %3131
+3131:
+  %3132 = phi i64 [ %3162, %3131 ], [ 0, %3128 ]
+  %3133 = phi i64 [ %3161, %3131 ], [ 0, %3128 ]
+  %3134 = shl nsw i64 %3132, 3
+  %3135 = add nsw i64 %3134, %3125
+  %3136 = add nsw i64 %3134, %2898
+  %3137 = inttoptr i64 %3135 to ptr
   %3138 = load <4 x i64>, ptr %3137, align 8
-  %3139 = add i64 %3132, 64
+  %3139 = add i64 %3135, 32
   %3140 = inttoptr i64 %3139 to ptr
   %3141 = load <4 x i64>, ptr %3140, align 8
-  %3142 = inttoptr i64 %3133 to ptr
-  %3143 = load <4 x i64>, ptr %3142, align 8
-  %3144 = add i64 %3133, 32
-  %3145 = inttoptr i64 %3144 to ptr
+  %3142 = add i64 %3135, 64
+  %3143 = inttoptr i64 %3142 to ptr
+  %3144 = load <4 x i64>, ptr %3143, align 8
+  %3145 = inttoptr i64 %3136 to ptr
   %3146 = load <4 x i64>, ptr %3145, align 8
-  %3147 = add i64 %3133, 64
+  %3147 = add i64 %3136, 32
   %3148 = inttoptr i64 %3147 to ptr
   %3149 = load <4 x i64>, ptr %3148, align 8
-  %3150 = icmp ne <4 x i64> %3135, %3143
-  %3151 = icmp ne <4 x i64> %3138, %3146
-  %3152 = or <4 x i1> %3150, %3151
-  %3153 = icmp ne <4 x i64> %3141, %3149
-  %3154 = or <4 x i1> %3152, %3153
-  %3155 = bitcast <4 x i1> %3154 to i4
-  %3156 = icmp ne i4 %3155, 0
-  %3157 = zext i1 %3156 to i64
-  %3158 = or i64 %3130, %3157
-  %3159 = add nuw nsw i64 %3129, 12
-  %3160 = icmp slt i64 %3159, %3126
-  br i1 %3160, label %3128, label %3161
-3161:
-  %3162 = phi i64 [ 0, %3125 ], [ %3158, %3128 ]
-  %3163 = shl nsw i64 %3126, 3
-  %3164 = add nsw i64 %3163, %3122
-  %3165 = add nsw i64 %3163, %2896
-  %3166 = sub nsw i64 %3123, %3126
-  %3167 = add nsw i64 %3166, -4
-  %3168 = inttoptr i64 %3164 to ptr
-  %3169 = load <4 x i64>, ptr %3168, align 8
-  %3170 = shl i64 %3167, 2
-  %3171 = and i64 %3170, -8
-  %3172 = add i64 %3171, %3164
-  %3173 = inttoptr i64 %3172 to ptr
-  %3174 = load <4 x i64>, ptr %3173, align 8
-  %3175 = shl i64 %3167, 3
-  %3176 = add i64 %3175, %3164
-  %3177 = inttoptr i64 %3176 to ptr
-  %3178 = load <4 x i64>, ptr %3177, align 8
-  %3179 = inttoptr i64 %3165 to ptr
-  %3180 = load <4 x i64>, ptr %3179, align 8
-  %3181 = add i64 %3171, %3165
-  %3182 = inttoptr i64 %3181 to ptr
+  %3150 = add i64 %3136, 64
+  %3151 = inttoptr i64 %3150 to ptr
+  %3152 = load <4 x i64>, ptr %3151, align 8
+  %3153 = icmp ne <4 x i64> %3138, %3146
+  %3154 = icmp ne <4 x i64> %3141, %3149
+  %3155 = or <4 x i1> %3153, %3154
+  %3156 = icmp ne <4 x i64> %3144, %3152
+  %3157 = or <4 x i1> %3155, %3156
+  %3158 = bitcast <4 x i1> %3157 to i4
+  %3159 = icmp ne i4 %3158, 0
+  %3160 = zext i1 %3159 to i64
+  %3161 = or i64 %3133, %3160
+  %3162 = add nuw nsw i64 %3132, 12
+  %3163 = icmp slt i64 %3162, %3129
+  br i1 %3163, label %3131, label %3164
+3164:
+  %3165 = phi i64 [ 0, %3128 ], [ %3161, %3131 ]
+  %3166 = shl nsw i64 %3129, 3
+  %3167 = add nsw i64 %3166, %3125
+  %3168 = add nsw i64 %3166, %2898
+  %3169 = sub nsw i64 %3126, %3129
+  %3170 = add nsw i64 %3169, -4
+  %3171 = inttoptr i64 %3167 to ptr
+  %3172 = load <4 x i64>, ptr %3171, align 8
+  %3173 = shl i64 %3170, 2
+  %3174 = and i64 %3173, -8
+  %3175 = add i64 %3174, %3167
+  %3176 = inttoptr i64 %3175 to ptr
+  %3177 = load <4 x i64>, ptr %3176, align 8
+  %3178 = shl i64 %3170, 3
+  %3179 = add i64 %3178, %3167
+  %3180 = inttoptr i64 %3179 to ptr
+  %3181 = load <4 x i64>, ptr %3180, align 8
+  %3182 = inttoptr i64 %3168 to ptr
   %3183 = load <4 x i64>, ptr %3182, align 8
-  %3184 = add i64 %3175, %3165
+  %3184 = add i64 %3174, %3168
   %3185 = inttoptr i64 %3184 to ptr
   %3186 = load <4 x i64>, ptr %3185, align 8
-  %3187 = icmp ne <4 x i64> %3169, %3180
-  %3188 = icmp ne <4 x i64> %3174, %3183
-  %3189 = or <4 x i1> %3187, %3188
-  %3190 = icmp ne <4 x i64> %3178, %3186
-  %3191 = or <4 x i1> %3189, %3190
-  %3192 = bitcast <4 x i1> %3191 to i4
-  %3193 = icmp ne i4 %3192, 0
-  %3194 = zext i1 %3193 to i64
-  %3195 = or i64 %3162, %3194
-  br label %3221
-3196:
-  %3197 = and i64 %3123, 2
-  %3198 = icmp eq i64 %3197, 0
-  br i1 %3198, label %3206, label %3199
+  %3187 = add i64 %3178, %3168
+  %3188 = inttoptr i64 %3187 to ptr
+  %3189 = load <4 x i64>, ptr %3188, align 8
+  %3190 = icmp ne <4 x i64> %3172, %3183
+  %3191 = icmp ne <4 x i64> %3177, %3186
+  %3192 = or <4 x i1> %3190, %3191
+  %3193 = icmp ne <4 x i64> %3181, %3189
+  %3194 = or <4 x i1> %3192, %3193
+  %3195 = bitcast <4 x i1> %3194 to i4
+  %3196 = icmp ne i4 %3195, 0
+  %3197 = zext i1 %3196 to i64
+  %3198 = or i64 %3165, %3197
+  br label %3224
 3199:
-  %3200 = inttoptr i64 %3122 to ptr
-  %3201 = load <2 x i64>, ptr %3200, align 8
-  %3202 = load <2 x i64>, ptr %2899, align 8
-  %3203 = icmp ne <2 x i64> %3201, %3202
-  %3204 = bitcast <2 x i1> %3203 to i2
-  %3205 = zext i2 %3204 to i64
-  br label %3206
-3206:
-  %3207 = phi i64 [ %3205, %3199 ], [ 0, %3196 ]
-  %3208 = phi i64 [ 16, %3199 ], [ 0, %3196 ]
-  %3209 = and i64 %3123, 1
-  %3210 = icmp eq i64 %3209, 0
-  br i1 %3210, label %3221, label %3211
-3211:
-  %3212 = add i64 %3208, %3122
-  %3213 = inttoptr i64 %3212 to ptr
-  %3214 = load i64, ptr %3213, align 8
-  %3215 = add i64 %3208, %2896
+  %3200 = and i64 %3126, 2
+  %3201 = icmp eq i64 %3200, 0
+  br i1 %3201, label %3209, label %3202
+3202:
+  %3203 = inttoptr i64 %3125 to ptr
+  %3204 = load <2 x i64>, ptr %3203, align 8
+  %3205 = load <2 x i64>, ptr %2901, align 8
+  %3206 = icmp ne <2 x i64> %3204, %3205
+  %3207 = bitcast <2 x i1> %3206 to i2
+  %3208 = zext i2 %3207 to i64
+  br label %3209
+3209:
+  %3210 = phi i64 [ %3208, %3202 ], [ 0, %3199 ]
+  %3211 = phi i64 [ 16, %3202 ], [ 0, %3199 ]
+  %3212 = and i64 %3126, 1
+  %3213 = icmp eq i64 %3212, 0
+  br i1 %3213, label %3224, label %3214
+3214:
+  %3215 = add i64 %3211, %3125
   %3216 = inttoptr i64 %3215 to ptr
   %3217 = load i64, ptr %3216, align 8
-  %3218 = icmp ne i64 %3214, %3217
-  %3219 = zext i1 %3218 to i64
-  %3220 = or i64 %3207, %3219
-  br label %3221
-3221:
-  %3222 = phi i64 [ %3195, %3161 ], [ %3220, %3211 ], [ %3207, %3206 ]
-  %3223 = icmp eq i64 %3222, 0
-  br i1 %3223, label %3224, label %3242
+  %3218 = add i64 %3211, %2898
+  %3219 = inttoptr i64 %3218 to ptr
+  %3220 = load i64, ptr %3219, align 8
+  %3221 = icmp ne i64 %3217, %3220
+  %3222 = zext i1 %3221 to i64
+  %3223 = or i64 %3210, %3222
+  br label %3224
 3224:
-  %3225 = inttoptr i64 %2949 to ptr
-  %3226 = load i32, ptr %3225, align 4
-  %3227 = load i32, ptr %2894, align 4
-  %3228 = icmp ugt i32 %3226, %3227
-  br i1 %3228, label %3229, label %3266
-3229:
-  %3230 = cmpxchg ptr %2913, i64 %2915, i64 %2901 acq_rel acquire, align 8
-  %3231 = extractvalue { i64, i1 } %3230, 1
-  br i1 %3231, label %3233, label %3232
+  %3225 = phi i64 [ %3198, %3164 ], [ %3223, %3214 ], [ %3210, %3209 ]
+  %3226 = icmp eq i64 %3225, 0
+  br i1 %3226, label %3227, label %3245
+3227:
+  %3228 = inttoptr i64 %2951 to ptr
+  %3229 = load i32, ptr %3228, align 4
+  %3230 = load i32, ptr %2896, align 4
+  %3231 = icmp ugt i32 %3229, %3230
+  br i1 %3231, label %3232, label %3269
 3232:
-  br label %2914
-3233:
-  store i32 -1, ptr %3225, align 4
-  %3234 = load i64, ptr %61, align 8
-  %3235 = load i64, ptr %59, align 8
-  %3236 = lshr i64 %2947, %3235
-  %3237 = shl nuw nsw i64 %3236, 6
-  %3238 = add i64 %3234, 16
-  %3239 = add i64 %3238, %3237
-  %3240 = inttoptr i64 %3239 to ptr
-  %3241 = atomicrmw add ptr %3240, i64 1 acq_rel, align 8
-  br label %3251
-3242:
-  %3243 = load i64, ptr %47, align 8
-  %3244 = add nsw i64 %2912, 8
-  %3245 = sub i64 %3244, %3243
-  %3246 = load i64, ptr %48, align 8
-  %3247 = shl i64 64, %3246
-  %3248 = add nsw i64 %3247, -1
-  %3249 = and i64 %3248, %3245
-  %3250 = add nsw i64 %3249, %3243
-  br label %2911
-3251:
-  %3252 = add nsw i64 %2872, 1
-  %3253 = and i64 %3252, %3277
-  %3254 = icmp eq i64 %3253, 0
-  br i1 %3254, label %3255, label %3266
-3255:
-  %3256 = load i64, ptr %61, align 8
-  %3257 = load i64, ptr %59, align 8
-  %3258 = ashr i64 %2872, %3257
-  %3259 = shl nsw i64 %3258, 6
-  %3260 = add i64 %3256, 8
-  %3261 = add i64 %3260, %3259
-  %3262 = inttoptr i64 %3261 to ptr
-  store i64 %2198, ptr %3262, align 8
-  br label %3266
-3263:
-  %3264 = phi i64 [ %2825, %3269 ], [ %2825, %2828 ], [ %2830, %2829 ]
-  %3265 = icmp sgt i64 %3264, -1
-  br i1 %3265, label %4311, label %4322
+  %3233 = cmpxchg ptr %2915, i64 %2917, i64 %2903 acq_rel acquire, align 8
+  %3234 = extractvalue { i64, i1 } %3233, 1
+  br i1 %3234, label %3236, label %3235
+3235:
+  br label %2916
+3236:
+  store i32 -1, ptr %3228, align 4
+  %3237 = load i64, ptr %61, align 8
+  %3238 = load i64, ptr %59, align 8
+  %3239 = lshr i64 %2949, %3238
+  %3240 = shl nuw nsw i64 %3239, 6
+  %3241 = add i64 %3237, 16
+  %3242 = add i64 %3241, %3240
+  %3243 = inttoptr i64 %3242 to ptr
+  %3244 = atomicrmw add ptr %3243, i64 1 acq_rel, align 8
+  br label %3254
+3245:
+  %3246 = load i64, ptr %47, align 8
+  %3247 = add nsw i64 %2914, 8
+  %3248 = sub i64 %3247, %3246
+  %3249 = load i64, ptr %48, align 8
+  %3250 = shl i64 64, %3249
+  %3251 = add nsw i64 %3250, -1
+  %3252 = and i64 %3251, %3248
+  %3253 = add nsw i64 %3252, %3246
+  br label %2913
+3254:
+  %3255 = add nsw i64 %2874, 1
+  %3256 = and i64 %3255, %3280
+  %3257 = icmp eq i64 %3256, 0
+  br i1 %3257, label %3258, label %3269
+3258:
+  %3259 = load i64, ptr %61, align 8
+  %3260 = load i64, ptr %59, align 8
+  %3261 = ashr i64 %2874, %3260
+  %3262 = shl nsw i64 %3261, 6
+  %3263 = add i64 %3259, 8
+  %3264 = add i64 %3263, %3262
+  %3265 = inttoptr i64 %3264 to ptr
+  store i64 %2199, ptr %3265, align 8
+  br label %3269
 3266:
-  %3267 = phi i64 [ -1, %3255 ], [ %3252, %3251 ], [ %2872, %3057 ], [ %2872, %3060 ], [ %2872, %3119 ], [ %2872, %3224 ]
-  %3268 = icmp eq i64 %2850, 0
-  br i1 %3268, label %2829, label %2844
+  %3267 = phi i64 [ %2827, %3272 ], [ %2827, %2830 ], [ %2832, %2831 ]
+  %3268 = icmp sgt i64 %3267, -1
+  br i1 %3268, label %4316, label %4327
 3269:
-  %3270 = urem i64 %2826, 60
-  %3271 = icmp ne i64 %3270, 0
-  %3272 = udiv i64 %2826, 60
-  %3273 = zext i1 %3271 to i64
-  %3274 = add nuw nsw i64 %3272, %3273
-  %3275 = icmp eq i64 %3274, 0
-  br i1 %3275, label %3263, label %3276
-3276:
-  %3277 = add nsw i64 %2198, -1
-  br label %2832
-3278:
-  %3279 = phi i64 [ %3313, %3278 ], [ 0, %2832 ]
-  %3280 = phi i64 [ %3282, %3278 ], [ %2840, %2832 ]
-  %3281 = phi i64 [ %3283, %3278 ], [ %2835, %2832 ]
-  %3282 = add nsw i64 %3280, -1
-  %3283 = add i64 %3281, 1
-  %3284 = shl i64 %3281, 3
-  %3285 = add i64 %3284, %2195
-  %3286 = inttoptr i64 %3285 to ptr
-  %3287 = load i64, ptr %3286, align 8
-  %3288 = and i64 %3287, -2
-  %3289 = shl i64 %3281, 2
-  %3290 = add i64 %3289, %2194
-  %3291 = inttoptr i64 %3290 to ptr
-  %3292 = load i32, ptr %3291, align 4
-  %3293 = shl i64 %3287, 3
-  %3294 = and i64 %3293, 8
-  %3295 = sub nsw i64 %3288, %3294
-  %3296 = inttoptr i64 %3295 to ptr
-  %3297 = load i32, ptr %3296, align 4
-  %3298 = icmp ult i32 %3292, %3297
-  %3299 = and i64 %3287, 1
-  %3300 = select i1 %3298, i64 %3299, i64 0
-  %3301 = icmp eq i64 %3288, %2192
-  %3302 = add nsw i64 %3284, %2193
-  %3303 = inttoptr i64 %3288 to ptr
-  %3304 = load i64, ptr %3303, align 8
-  %3305 = inttoptr i64 %3302 to ptr
-  %3306 = load i64, ptr %3305, align 8
-  %3307 = icmp ne i64 %3304, %3306
-  %3308 = or i1 %3301, %3307
-  %3309 = zext i1 %3308 to i64
-  %3310 = or i64 %3300, %3309
-  %3311 = sub nsw i64 %3281, %2835
-  %3312 = shl nuw i64 %3310, %3311
-  %3313 = or i64 %3312, %3279
-  %3314 = icmp samesign ugt i64 %3280, 1
-  br i1 %3314, label %3278, label %2842
-3315:
-  br i1 %2827, label %3751, label %3757
-3316:
-  %3317 = phi i64 [ %3320, %3329 ], [ %3320, %3319 ], [ %3755, %3754 ]
-  %3318 = icmp sgt i64 %3321, 1
-  br i1 %3318, label %3319, label %3751
+  %3270 = phi i64 [ -1, %3258 ], [ %3255, %3254 ], [ %2874, %3059 ], [ %2874, %3062 ], [ %2874, %3122 ], [ %2874, %3227 ]
+  %3271 = icmp eq i64 %2852, 0
+  br i1 %3271, label %2831, label %2846
+3272:
+  %3273 = urem i64 %2828, 60
+  %3274 = icmp ne i64 %3273, 0
+  %3275 = udiv i64 %2828, 60
+  %3276 = zext i1 %3274 to i64
+  %3277 = add nuw nsw i64 %3275, %3276
+  %3278 = icmp eq i64 %3277, 0
+  br i1 %3278, label %3266, label %3279
+3279:
+  %3280 = add nsw i64 %2199, -1
+  br label %2834
+3281:
+  %3282 = phi i64 [ %3316, %3281 ], [ 0, %2834 ]
+  %3283 = phi i64 [ %3285, %3281 ], [ %2842, %2834 ]
+  %3284 = phi i64 [ %3286, %3281 ], [ %2837, %2834 ]
+  %3285 = add nsw i64 %3283, -1
+  %3286 = add i64 %3284, 1
+  %3287 = shl i64 %3284, 3
+  %3288 = add i64 %3287, %2196
+  %3289 = inttoptr i64 %3288 to ptr
+  %3290 = load i64, ptr %3289, align 8
+  %3291 = and i64 %3290, -2
+  %3292 = shl i64 %3284, 2
+  %3293 = add i64 %3292, %2195
+  %3294 = inttoptr i64 %3293 to ptr
+  %3295 = load i32, ptr %3294, align 4
+  %3296 = shl i64 %3290, 3
+  %3297 = and i64 %3296, 8
+  %3298 = sub nsw i64 %3291, %3297
+  %3299 = inttoptr i64 %3298 to ptr
+  %3300 = load i32, ptr %3299, align 4
+  %3301 = icmp ult i32 %3295, %3300
+  %3302 = and i64 %3290, 1
+  %3303 = select i1 %3301, i64 %3302, i64 0
+  %3304 = icmp eq i64 %3291, %2193
+  %3305 = add nsw i64 %3287, %2194
+  %3306 = inttoptr i64 %3291 to ptr
+  %3307 = load i64, ptr %3306, align 8
+  %3308 = inttoptr i64 %3305 to ptr
+  %3309 = load i64, ptr %3308, align 8
+  %3310 = icmp ne i64 %3307, %3309
+  %3311 = or i1 %3304, %3310
+  %3312 = zext i1 %3311 to i64
+  %3313 = or i64 %3303, %3312
+  %3314 = sub nsw i64 %3284, %2837
+  %3315 = shl nuw i64 %3313, %3314
+  %3316 = or i64 %3315, %3282
+  %3317 = icmp samesign ugt i64 %3283, 1
+  br i1 %3317, label %3281, label %2844
+3318:
+  br i1 %2829, label %3755, label %3761
 3319:
-  %3320 = phi i64 [ %2825, %3764 ], [ %3317, %3316 ]
-  %3321 = phi i64 [ %3762, %3764 ], [ %3323, %3316 ]
-  %3322 = phi i64 [ 0, %3764 ], [ %3324, %3316 ]
-  %3323 = add nsw i64 %3321, -1
-  %3324 = add i64 %3322, 60
-  %3325 = load i64, ptr %40, align 8
-  %3326 = tail call i64 @llvm.smin.i64(i64 %3325, i64 %3324)
-  %3327 = sub i64 %3326, %3322
-  %3328 = icmp slt i64 %3327, 1
-  br i1 %3328, label %3316, label %3766
-3329:
-  %3330 = icmp eq i64 %3804, 0
-  br i1 %3330, label %3316, label %3331
-3331:
-  %3332 = phi i64 [ %3337, %3754 ], [ %3804, %3329 ]
-  %3333 = phi i64 [ %3755, %3754 ], [ %3320, %3329 ]
-  %3334 = tail call i64 @llvm.cttz.i64(i64 %3332, i1 true)
-  %3335 = add nsw i64 %3334, %3322
-  %3336 = add nsw i64 %3332, -1
-  %3337 = and i64 %3336, %3332
-  %3338 = icmp slt i64 %3333, 0
-  br i1 %3338, label %3343, label %3339
-3339:
-  %3340 = shl i64 %3335, 2
-  %3341 = add i64 %3340, %2194
-  %3342 = inttoptr i64 %3341 to ptr
-  br label %3357
-3343:
-  %3344 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %3345 = shl i64 %3344, %2197
-  %3346 = load i64, ptr %61, align 8
-  %3347 = load i64, ptr %59, align 8
-  %3348 = ashr i64 %3345, %3347
-  %3349 = shl nsw i64 %3348, 6
-  %3350 = add nsw i64 %3349, %3346
-  %3351 = shl i64 %3335, 2
-  %3352 = add i64 %3351, %2194
-  %3353 = inttoptr i64 %3352 to ptr
-  %3354 = load i32, ptr %3353, align 4
-  %3355 = zext i32 %3354 to i64
-  %3356 = inttoptr i64 %3350 to ptr
-  store i64 %3355, ptr %3356, align 8
-  br label %3357
-3357:
-  %3358 = phi ptr [ %3342, %3339 ], [ %3353, %3343 ]
-  %3359 = phi i64 [ %3333, %3339 ], [ %3345, %3343 ]
-  %3360 = load i64, ptr %44, align 8
-  %3361 = shl i64 %3335, 3
-  %3362 = add i64 %3360, %3361
-  %3363 = inttoptr i64 %3362 to ptr
-  %3364 = load i64, ptr %3363, align 8
-  %3365 = and i64 %3364, -4294967296
-  %3366 = mul nsw i64 %3359, 24
-  %3367 = add nsw i64 %3366, %2196
-  %3368 = load i64, ptr %51, align 8
-  %3369 = add i64 %3368, %3361
-  %3370 = inttoptr i64 %3369 to ptr
-  %3371 = load i64, ptr %3370, align 8
-  %3372 = add nsw i64 %3367, 384
+  %3320 = phi i64 [ %3323, %3332 ], [ %3323, %3322 ], [ %3759, %3758 ]
+  %3321 = icmp sgt i64 %3324, 1
+  br i1 %3321, label %3322, label %3755
+3322:
+  %3323 = phi i64 [ %2827, %3768 ], [ %3320, %3319 ]
+  %3324 = phi i64 [ %3766, %3768 ], [ %3326, %3319 ]
+  %3325 = phi i64 [ 0, %3768 ], [ %3327, %3319 ]
+  %3326 = add nsw i64 %3324, -1
+  %3327 = add i64 %3325, 60
+  %3328 = load i64, ptr %40, align 8
+  %3329 = tail call i64 @llvm.smin.i64(i64 %3328, i64 %3327)
+  %3330 = sub i64 %3329, %3325
+  %3331 = icmp slt i64 %3330, 1
+  br i1 %3331, label %3319, label %3770
+3332:
+  %3333 = icmp eq i64 %3808, 0
+  br i1 %3333, label %3319, label %3334
+3334:
+  %3335 = phi i64 [ %3340, %3758 ], [ %3808, %3332 ]
+  %3336 = phi i64 [ %3759, %3758 ], [ %3323, %3332 ]
+  %3337 = tail call i64 @llvm.cttz.i64(i64 %3335, i1 true)
+  %3338 = add nsw i64 %3337, %3325
+  %3339 = add nsw i64 %3335, -1
+  %3340 = and i64 %3339, %3335
+  %3341 = icmp slt i64 %3336, 0
+  br i1 %3341, label %3346, label %3342
+3342:
+  %3343 = shl i64 %3338, 2
+  %3344 = add i64 %3343, %2195
+  %3345 = inttoptr i64 %3344 to ptr
+  br label %3360
+3346:
+  %3347 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %3348 = shl i64 %3347, %2198
+  %3349 = load i64, ptr %61, align 8
+  %3350 = load i64, ptr %59, align 8
+  %3351 = ashr i64 %3348, %3350
+  %3352 = shl nsw i64 %3351, 6
+  %3353 = add nsw i64 %3352, %3349
+  %3354 = shl i64 %3338, 2
+  %3355 = add i64 %3354, %2195
+  %3356 = inttoptr i64 %3355 to ptr
+  %3357 = load i32, ptr %3356, align 4
+  %3358 = zext i32 %3357 to i64
+  %3359 = inttoptr i64 %3353 to ptr
+  store i64 %3358, ptr %3359, align 8
+  br label %3360
+3360:
+  %3361 = phi ptr [ %3345, %3342 ], [ %3356, %3346 ]
+  %3362 = phi i64 [ %3336, %3342 ], [ %3348, %3346 ]
+  %3363 = load i64, ptr %44, align 8
+  %3364 = shl i64 %3338, 3
+  %3365 = add i64 %3363, %3364
+  %3366 = inttoptr i64 %3365 to ptr
+  %3367 = load i64, ptr %3366, align 8
+  %3368 = and i64 %3367, -4294967296
+  %3369 = mul nsw i64 %3362, 24
+  %3370 = add nsw i64 %3369, %2197
+  %3371 = load i64, ptr %51, align 8
+  %3372 = add i64 %3371, %3364
   %3373 = inttoptr i64 %3372 to ptr
-  tail call void @llvm.prefetch.p0(ptr %3373, i32 0, i32 3, i32 1)
-  %3374 = load i64, ptr %47, align 8
-  %3375 = sub nsw i64 %3371, %3374
-  %3376 = shl i64 %3375, 29
-  %3377 = and i64 %3376, -4294967296
-  %3378 = load i32, ptr %3358, align 4
-  %3379 = zext i32 %3378 to i64
-  %3380 = or disjoint i64 %3377, %3379
-  %3381 = inttoptr i64 %3367 to ptr
-  store i64 %3380, ptr %3381, align 8
-  %3382 = shl nsw i64 %3335, 4
-  %3383 = add nsw i64 %3382, %2193
-  %3384 = add nsw i64 %3367, 8
-  %3385 = inttoptr i64 %3383 to ptr
-  %3386 = load <2 x i64>, ptr %3385, align 8
-  %3387 = inttoptr i64 %3384 to ptr
-  store <2 x i64> %3386, ptr %3387, align 8
-  %3388 = add nsw i64 %3359, 4026531841
-  %3389 = or i64 %3365, %3388
-  %3390 = inttoptr i64 %3371 to ptr
-  %3391 = load atomic i64, ptr %3390 acquire, align 8
-  %3392 = icmp eq i64 %3391, 0
-  br i1 %3392, label %3393, label %3396
-3393:
-  %3394 = cmpxchg ptr %3390, i64 0, i64 %3389 acq_rel acquire, align 8
-  %3395 = extractvalue { i64, i1 } %3394, 1
-  br i1 %3395, label %3739, label %3396
+  %3374 = load i64, ptr %3373, align 8
+  %3375 = add nsw i64 %3370, 384
+  %3376 = inttoptr i64 %3375 to ptr
+  tail call void @llvm.prefetch.p0(ptr %3376, i32 0, i32 3, i32 1)
+  %3377 = load i64, ptr %47, align 8
+  %3378 = sub nsw i64 %3374, %3377
+  %3379 = shl i64 %3378, 29
+  %3380 = and i64 %3379, -4294967296
+  %3381 = load i32, ptr %3361, align 4
+  %3382 = zext i32 %3381 to i64
+  %3383 = or disjoint i64 %3380, %3382
+  %3384 = inttoptr i64 %3370 to ptr
+  store i64 %3383, ptr %3384, align 8
+  %3385 = shl nsw i64 %3338, 4
+  %3386 = add nsw i64 %3385, %2194
+  %3387 = add nsw i64 %3370, 8
+  %3388 = inttoptr i64 %3386 to ptr
+  %3389 = load <2 x i64>, ptr %3388, align 8
+  %3390 = inttoptr i64 %3387 to ptr
+  store <2 x i64> %3389, ptr %3390, align 8
+  %3391 = add nsw i64 %3362, 4026531841
+  %3392 = or i64 %3368, %3391
+  %3393 = inttoptr i64 %3374 to ptr
+  %3394 = load atomic i64, ptr %3393 acquire, align 8
+  %3395 = icmp eq i64 %3394, 0
+  br i1 %3395, label %3396, label %3399
 3396:
-  %3397 = add i64 %3367, 4
-  %3398 = inttoptr i64 %3397 to ptr
-  br label %3399
+  %3397 = cmpxchg ptr %3393, i64 0, i64 %3392 acq_rel acquire, align 8
+  %3398 = extractvalue { i64, i1 } %3397, 1
+  br i1 %3398, label %3743, label %3399
 3399:
-  %3400 = phi i64 [ %3738, %3730 ], [ %3371, %3396 ]
+  %3400 = add i64 %3370, 4
   %3401 = inttoptr i64 %3400 to ptr
   br label %3402
 3402:
-  %3403 = load atomic i64, ptr %3401 acquire, align 8
-  %3404 = and i64 %3403, 4294967295
-  %3405 = load i64, ptr %47, align 8
-  %3406 = sub nsw i64 %3400, %3405
-  %3407 = lshr i64 %3406, 3
-  %3408 = trunc i64 %3407 to i32
-  store i32 %3408, ptr %3398, align 4
-  %3409 = icmp eq i64 %3403, 0
-  br i1 %3409, label %3410, label %3427
-3410:
-  %3411 = cmpxchg ptr %3401, i64 0, i64 %3389 acq_rel acquire, align 8
-  %3412 = extractvalue { i64, i1 } %3411, 1
-  br i1 %3412, label %3413, label %3720
+  %3403 = phi i64 [ %3742, %3734 ], [ %3374, %3399 ]
+  %3404 = inttoptr i64 %3403 to ptr
+  br label %3405
+3405:
+  %3406 = load atomic i64, ptr %3404 acquire, align 8
+  %3407 = and i64 %3406, 4294967295
+  %3408 = load i64, ptr %47, align 8
+  %3409 = sub nsw i64 %3403, %3408
+  %3410 = lshr i64 %3409, 3
+  %3411 = trunc i64 %3410 to i32
+  store i32 %3411, ptr %3401, align 4
+  %3412 = icmp eq i64 %3406, 0
+  br i1 %3412, label %3413, label %3430
 3413:
-  %3414 = load i64, ptr %47, align 8
-  %3415 = load i64, ptr %48, align 8
-  %3416 = sub nsw i64 64, %3415
-  %3417 = lshr i64 %3389, %3416
-  %3418 = shl i64 %3417, 6
-  %3419 = add i64 %3414, %3418
-  %3420 = sub i64 %3400, %3419
-  %3421 = shl i64 64, %3415
-  %3422 = add nsw i64 %3421, -1
-  %3423 = and i64 %3420, %3422
-  %3424 = ashr i64 %3423, 6
-  %3425 = load i64, ptr %62, align 8
-  %3426 = tail call i64 @llvm.smax.i64(i64 %3424, i64 %3425)
-  store i64 %3426, ptr %62, align 8
-  br label %3739
-3427:
-  %3428 = xor i64 %3403, %3389
-  %3429 = icmp ult i64 %3428, 4294967296
-  br i1 %3429, label %3430, label %3730
+  %3414 = cmpxchg ptr %3404, i64 0, i64 %3392 acq_rel acquire, align 8
+  %3415 = extractvalue { i64, i1 } %3414, 1
+  br i1 %3415, label %3416, label %3724
+3416:
+  %3417 = load i64, ptr %47, align 8
+  %3418 = load i64, ptr %48, align 8
+  %3419 = sub nsw i64 64, %3418
+  %3420 = lshr i64 %3392, %3419
+  %3421 = shl i64 %3420, 6
+  %3422 = add i64 %3417, %3421
+  %3423 = sub i64 %3403, %3422
+  %3424 = shl i64 64, %3418
+  %3425 = add nsw i64 %3424, -1
+  %3426 = and i64 %3423, %3425
+  %3427 = ashr i64 %3426, 6
+  %3428 = load i64, ptr %62, align 8
+  %3429 = tail call i64 @llvm.smax.i64(i64 %3427, i64 %3428)
+  store i64 %3429, ptr %62, align 8
+  br label %3743
 3430:
-  %3431 = load i64, ptr %55, align 8
-  %3432 = load i64, ptr %1, align 8
-  %3433 = shl i64 %3432, 3
-  %3434 = add i64 %3433, 8
-  %3435 = add nsw i64 %3404, -4026531841
-  %3436 = mul nsw i64 %3434, %3435
-  %3437 = add nsw i64 %3436, %3431
-  %3438 = icmp samesign ult i64 %3404, 4026531841
-  br i1 %3438, label %3439, label %3609
-3439:
-  %3440 = add nsw i64 %3404, -1
-  %3441 = load i64, ptr %52, align 8
-  %3442 = icmp sgt i64 %3404, %3441
-  br i1 %3442, label %3443, label %3548
-3443:
-  %3444 = load i64, ptr %29, align 8
-  %3445 = mul nsw i64 %3433, %3440
-  %3446 = add nsw i64 %3444, %3445
-  %3447 = load i64, ptr %41, align 8
-  %3448 = icmp sgt i64 %3447, 3
-  br i1 %3448, label %3449, label %3520
-3449:
-  %3450 = tail call i64 @llvm.usub.sat.i64(i64 %3447, i64 12)
-  %3451 = icmp samesign ult i64 %3447, 13
-  br i1 %3451, label %3485, label %3452
+  %3431 = xor i64 %3406, %3392
+  %3432 = icmp ult i64 %3431, 4294967296
+  br i1 %3432, label %3433, label %3734
+3433:
+  %3434 = load i64, ptr %55, align 8
+  %3435 = load i64, ptr %1, align 8
+  %3436 = shl i64 %3435, 3
+  %3437 = add i64 %3436, 8
+  %3438 = add nsw i64 %3407, -4026531841
+  %3439 = mul nsw i64 %3437, %3438
+  %3440 = add nsw i64 %3439, %3434
+  %3441 = icmp samesign ult i64 %3407, 4026531841
+  br i1 %3441, label %3442, label %3613
+3442:
+  %3443 = add nsw i64 %3407, -1
+  %3444 = load i64, ptr %52, align 8
+  %3445 = icmp sgt i64 %3407, %3444
+  br i1 %3445, label %3446, label %3551
+3446:
+  %3447 = load i64, ptr %29, align 8
+  %3448 = mul nsw i64 %3436, %3443
+  %3449 = add nsw i64 %3447, %3448
+  %3450 = load i64, ptr %41, align 8
+  %3451 = icmp sgt i64 %3450, 3
+  br i1 %3451, label %3452, label %3523
 3452:
-  %3453 = phi i64 [ %3482, %3452 ], [ 0, %3449 ]
-  %3454 = phi i64 [ %3483, %3452 ], [ 0, %3449 ]
-  %3455 = shl nsw i64 %3454, 3
-  %3456 = add nsw i64 %3455, %3446
-  %3457 = add nsw i64 %3455, %3384
-  %3458 = inttoptr i64 %3456 to ptr
-  %3459 = load <4 x i64>, ptr %3458, align 8
-  %3460 = add i64 %3456, 32
-  %3461 = inttoptr i64 %3460 to ptr
+  %3453 = tail call i64 @llvm.usub.sat.i64(i64 %3450, i64 12)
+  %3454 = icmp samesign ult i64 %3450, 13
+  br i1 %3454, label %3488, label %3455
+3455:
+  %3456 = phi i64 [ %3485, %3455 ], [ 0, %3452 ]
+  %3457 = phi i64 [ %3486, %3455 ], [ 0, %3452 ]
+  %3458 = shl nsw i64 %3457, 3
+  %3459 = add nsw i64 %3458, %3449
+  %3460 = add nsw i64 %3458, %3387
+  %3461 = inttoptr i64 %3459 to ptr
   %3462 = load <4 x i64>, ptr %3461, align 8
-  %3463 = add i64 %3456, 64
+  %3463 = add i64 %3459, 32
   %3464 = inttoptr i64 %3463 to ptr
   %3465 = load <4 x i64>, ptr %3464, align 8
-  %3466 = inttoptr i64 %3457 to ptr
-  %3467 = load <4 x i64>, ptr %3466, align 8
-  %3468 = add i64 %3457, 32
-  %3469 = inttoptr i64 %3468 to ptr
+  %3466 = add i64 %3459, 64
+  %3467 = inttoptr i64 %3466 to ptr
+  %3468 = load <4 x i64>, ptr %3467, align 8
+  %3469 = inttoptr i64 %3460 to ptr
   %3470 = load <4 x i64>, ptr %3469, align 8
-  %3471 = add i64 %3457, 64
+  %3471 = add i64 %3460, 32
   %3472 = inttoptr i64 %3471 to ptr
   %3473 = load <4 x i64>, ptr %3472, align 8
-  %3474 = icmp ne <4 x i64> %3459, %3467
-  %3475 = icmp ne <4 x i64> %3462, %3470
-  %3476 = or <4 x i1> %3474, %3475
-  %3477 = icmp ne <4 x i64> %3465, %3473
-  %3478 = or <4 x i1> %3476, %3477
-  %3479 = bitcast <4 x i1> %3478 to i4
-  %3480 = icmp ne i4 %3479, 0
-  %3481 = zext i1 %3480 to i64
-  %3482 = or i64 %3453, %3481
-  %3483 = add nuw nsw i64 %3454, 12
-  %3484 = icmp slt i64 %3483, %3450
-  br i1 %3484, label %3452, label %3485
-3485:
-  %3486 = phi i64 [ 0, %3449 ], [ %3482, %3452 ]
-  %3487 = shl nsw i64 %3450, 3
-  %3488 = add nsw i64 %3487, %3446
-  %3489 = add nsw i64 %3487, %3384
-  %3490 = sub nsw i64 %3447, %3450
-  %3491 = add nsw i64 %3490, -4
-  %3492 = inttoptr i64 %3488 to ptr
-  %3493 = load <4 x i64>, ptr %3492, align 8
-  %3494 = shl i64 %3491, 2
-  %3495 = and i64 %3494, -8
-  %3496 = add i64 %3495, %3488
-  %3497 = inttoptr i64 %3496 to ptr
-  %3498 = load <4 x i64>, ptr %3497, align 8
-  %3499 = shl i64 %3491, 3
-  %3500 = add i64 %3499, %3488
-  %3501 = inttoptr i64 %3500 to ptr
-  %3502 = load <4 x i64>, ptr %3501, align 8
-  %3503 = inttoptr i64 %3489 to ptr
-  %3504 = load <4 x i64>, ptr %3503, align 8
-  %3505 = add i64 %3495, %3489
-  %3506 = inttoptr i64 %3505 to ptr
+  %3474 = add i64 %3460, 64
+  %3475 = inttoptr i64 %3474 to ptr
+  %3476 = load <4 x i64>, ptr %3475, align 8
+  %3477 = icmp ne <4 x i64> %3462, %3470
+  %3478 = icmp ne <4 x i64> %3465, %3473
+  %3479 = or <4 x i1> %3477, %3478
+  %3480 = icmp ne <4 x i64> %3468, %3476
+  %3481 = or <4 x i1> %3479, %3480
+  %3482 = bitcast <4 x i1> %3481 to i4
+  %3483 = icmp ne i4 %3482, 0
+  %3484 = zext i1 %3483 to i64
+  %3485 = or i64 %3456, %3484
+  %3486 = add nuw nsw i64 %3457, 12
+  %3487 = icmp slt i64 %3486, %3453
+  br i1 %3487, label %3455, label %3488
+3488:
+  %3489 = phi i64 [ 0, %3452 ], [ %3485, %3455 ]
+  %3490 = shl nsw i64 %3453, 3
+  %3491 = add nsw i64 %3490, %3449
+  %3492 = add nsw i64 %3490, %3387
+  %3493 = sub nsw i64 %3450, %3453
+  %3494 = add nsw i64 %3493, -4
+  %3495 = inttoptr i64 %3491 to ptr
+  %3496 = load <4 x i64>, ptr %3495, align 8
+  %3497 = shl i64 %3494, 2
+  %3498 = and i64 %3497, -8
+  %3499 = add i64 %3498, %3491
+  %3500 = inttoptr i64 %3499 to ptr
+  %3501 = load <4 x i64>, ptr %3500, align 8
+  %3502 = shl i64 %3494, 3
+  %3503 = add i64 %3502, %3491
+  %3504 = inttoptr i64 %3503 to ptr
+  %3505 = load <4 x i64>, ptr %3504, align 8
+  %3506 = inttoptr i64 %3492 to ptr
   %3507 = load <4 x i64>, ptr %3506, align 8
-  %3508 = add i64 %3499, %3489
+  %3508 = add i64 %3498, %3492
   %3509 = inttoptr i64 %3508 to ptr
   %3510 = load <4 x i64>, ptr %3509, align 8
-  %3511 = icmp ne <4 x i64> %3493, %3504
-  %3512 = icmp ne <4 x i64> %3498, %3507
-  %3513 = or <4 x i1> %3511, %3512
-  %3514 = icmp ne <4 x i64> %3502, %3510
-  %3515 = or <4 x i1> %3513, %3514
-  %3516 = bitcast <4 x i1> %3515 to i4
-  %3517 = icmp ne i4 %3516, 0
-  %3518 = zext i1 %3517 to i64
-  %3519 = or i64 %3486, %3518
-  br label %3545
-3520:
-  %3521 = and i64 %3447, 2
-  %3522 = icmp eq i64 %3521, 0
-  br i1 %3522, label %3530, label %3523
+  %3511 = add i64 %3502, %3492
+  %3512 = inttoptr i64 %3511 to ptr
+  %3513 = load <4 x i64>, ptr %3512, align 8
+  %3514 = icmp ne <4 x i64> %3496, %3507
+  %3515 = icmp ne <4 x i64> %3501, %3510
+  %3516 = or <4 x i1> %3514, %3515
+  %3517 = icmp ne <4 x i64> %3505, %3513
+  %3518 = or <4 x i1> %3516, %3517
+  %3519 = bitcast <4 x i1> %3518 to i4
+  %3520 = icmp ne i4 %3519, 0
+  %3521 = zext i1 %3520 to i64
+  %3522 = or i64 %3489, %3521
+  br label %3548
 3523:
-  %3524 = inttoptr i64 %3446 to ptr
-  %3525 = load <2 x i64>, ptr %3524, align 8
-  %3526 = load <2 x i64>, ptr %3387, align 8
-  %3527 = icmp ne <2 x i64> %3525, %3526
-  %3528 = bitcast <2 x i1> %3527 to i2
-  %3529 = zext i2 %3528 to i64
-  br label %3530
-3530:
-  %3531 = phi i64 [ %3529, %3523 ], [ 0, %3520 ]
-  %3532 = phi i64 [ 16, %3523 ], [ 0, %3520 ]
-  %3533 = and i64 %3447, 1
-  %3534 = icmp eq i64 %3533, 0
-  br i1 %3534, label %3545, label %3535
-3535:
-  %3536 = add i64 %3532, %3446
-  %3537 = inttoptr i64 %3536 to ptr
-  %3538 = load i64, ptr %3537, align 8
-  %3539 = add i64 %3532, %3384
+  %3524 = and i64 %3450, 2
+  %3525 = icmp eq i64 %3524, 0
+  br i1 %3525, label %3533, label %3526
+3526:
+  %3527 = inttoptr i64 %3449 to ptr
+  %3528 = load <2 x i64>, ptr %3527, align 8
+  %3529 = load <2 x i64>, ptr %3390, align 8
+  %3530 = icmp ne <2 x i64> %3528, %3529
+  %3531 = bitcast <2 x i1> %3530 to i2
+  %3532 = zext i2 %3531 to i64
+  br label %3533
+3533:
+  %3534 = phi i64 [ 16, %3526 ], [ 0, %3523 ]
+  %3535 = phi i64 [ %3532, %3526 ], [ 0, %3523 ]
+  %3536 = and i64 %3450, 1
+  %3537 = icmp eq i64 %3536, 0
+  br i1 %3537, label %3548, label %3538
+3538:
+  %3539 = add i64 %3534, %3449
   %3540 = inttoptr i64 %3539 to ptr
   %3541 = load i64, ptr %3540, align 8
-  %3542 = icmp ne i64 %3538, %3541
-  %3543 = zext i1 %3542 to i64
-  %3544 = or i64 %3531, %3543
-  br label %3545
-3545:
-  %3546 = phi i64 [ %3519, %3485 ], [ %3544, %3535 ], [ %3531, %3530 ]
-  %3547 = icmp eq i64 %3546, 0
-  br i1 %3547, label %3754, label %3730
+  %3542 = add i64 %3534, %3387
+  %3543 = inttoptr i64 %3542 to ptr
+  %3544 = load i64, ptr %3543, align 8
+  %3545 = icmp ne i64 %3541, %3544
+  %3546 = zext i1 %3545 to i64
+  %3547 = or i64 %3535, %3546
+  br label %3548
 3548:
-  %3549 = load i64, ptr %57, align 8
-  %3550 = add nsw i64 %3549, 1
-  store i64 %3550, ptr %57, align 8
-  %3551 = load i64, ptr %56, align 8
-  %3552 = load i64, ptr %41, align 8
-  %3553 = inttoptr i64 %3551 to ptr
-  %3554 = load i64, ptr %3553, align 8
-  %3555 = ashr i64 %3440, %3554
-  %3556 = shl nsw i64 %3555, 3
-  %3557 = add i64 %3551, 16
-  %3558 = add i64 %3557, %3556
-  %3559 = inttoptr i64 %3558 to ptr
-  %3560 = load i64, ptr %3559, align 8
-  %3561 = add i64 %3560, 8
+  %3549 = phi i64 [ %3522, %3488 ], [ %3547, %3538 ], [ %3535, %3533 ]
+  %3550 = icmp eq i64 %3549, 0
+  br i1 %3550, label %3758, label %3734
+3551:
+  %3552 = load i64, ptr %57, align 8
+  %3553 = add nsw i64 %3552, 1
+  store i64 %3553, ptr %57, align 8
+  %3554 = load i64, ptr %56, align 8
+  %3555 = load i64, ptr %41, align 8
+  %3556 = inttoptr i64 %3554 to ptr
+  %3557 = load i64, ptr %3556, align 8
+  %3558 = ashr i64 %3443, %3557
+  %3559 = shl nsw i64 %3558, 3
+  %3560 = add i64 %3554, 16
+  %3561 = add i64 %3560, %3559
   %3562 = inttoptr i64 %3561 to ptr
   %3563 = load i64, ptr %3562, align 8
-  %3564 = add nsw i64 %3563, %3560
-  %3565 = shl nsw i64 -1, %3554
-  %3566 = xor i64 %3565, -1
-  %3567 = and i64 %3440, %3566
-  %3568 = inttoptr i64 %3560 to ptr
-  %3569 = load i64, ptr %3568, align 8
-  %3570 = mul nsw i64 %3569, %3567
-  %3571 = add nsw i64 %3564, %3570
-  %3572 = icmp slt i64 %3552, 1
-  br i1 %3572, label %3754, label %3573
-3573:
-  %3574 = add i64 %3560, 16
-  br label %3575
-3575:
-  %3576 = phi i64 [ 0, %3573 ], [ %3605, %3575 ]
-  %3577 = phi i64 [ 0, %3573 ], [ %3578, %3575 ]
-  %3578 = add nuw nsw i64 %3577, 1
-  %3579 = shl i64 %3577, 3
-  %3580 = add i64 %3574, %3579
-  %3581 = inttoptr i64 %3580 to ptr
-  %3582 = load i64, ptr %3581, align 8
-  %3583 = and i64 %3582, 15
-  %3584 = lshr i64 %3582, 4
-  %3585 = lshr i64 %3582, 7
-  %3586 = and i64 %3585, 33554431
-  %3587 = add nsw i64 %3571, %3586
-  %3588 = inttoptr i64 %3587 to ptr
-  %3589 = load i64, ptr %3588, align 1
-  %3590 = and i64 %3584, 7
-  %3591 = ashr i64 %3589, %3590
-  %3592 = shl nsw i64 -1, %3583
-  %3593 = xor i64 %3592, -1
-  %3594 = and i64 %3591, %3593
-  %3595 = ashr i64 %3582, 32
-  %3596 = add nsw i64 %3594, %3595
-  %3597 = shl nsw i64 %3596, 3
-  %3598 = add i64 %3597, %3560
-  %3599 = inttoptr i64 %3598 to ptr
-  %3600 = load i64, ptr %3599, align 8
-  %3601 = add i64 %3579, %3384
-  %3602 = inttoptr i64 %3601 to ptr
-  %3603 = load i64, ptr %3602, align 8
-  %3604 = xor i64 %3603, %3600
-  %3605 = or i64 %3604, %3576
-  %3606 = icmp eq i64 %3578, %3552
-  br i1 %3606, label %3607, label %3575
-3607:
-  %3608 = icmp eq i64 %3605, 0
-  br i1 %3608, label %3754, label %3730
-3609:
-  %3610 = add nsw i64 %3437, 8
-  %3611 = load i64, ptr %41, align 8
-  %3612 = icmp sgt i64 %3611, 3
-  br i1 %3612, label %3613, label %3684
+  %3564 = add i64 %3563, 8
+  %3565 = inttoptr i64 %3564 to ptr
+  %3566 = load i64, ptr %3565, align 8
+  %3567 = add nsw i64 %3566, %3563
+  %3568 = shl nsw i64 -1, %3557
+  %3569 = xor i64 %3568, -1
+  %3570 = and i64 %3443, %3569
+  %3571 = inttoptr i64 %3563 to ptr
+  %3572 = load i64, ptr %3571, align 8
+  %3573 = mul nsw i64 %3572, %3570
+  %3574 = add nsw i64 %3567, %3573
+  %3575 = icmp slt i64 %3555, 1
+  br i1 %3575, label %3758, label %3576
+3576:
+  %3577 = add i64 %3563, 16
+  br label %3578
+3578:
+  %3579 = phi i64 [ 0, %3576 ], [ %3609, %3578 ]
+  %3580 = phi i64 [ 0, %3576 ], [ %3581, %3578 ]
+  %3581 = add nuw nsw i64 %3580, 1
+  %3582 = shl i64 %3580, 3
+  %3583 = add i64 %3577, %3582
+  %3584 = inttoptr i64 %3583 to ptr
+  %3585 = load i64, ptr %3584, align 8
+  %3586 = and i64 %3585, 15
+  %3587 = lshr i64 %3585, 4
+  %3588 = shl nsw i64 -1, %3586
+  %3589 = xor i64 %3588, -1
+  %3590 = ashr i64 %3585, 29
+  %3591 = and i64 %3590, -8
+  %3592 = add nsw i64 %3591, %3563
+  %3593 = lshr i64 %3585, 7
+  %3594 = and i64 %3593, 33554431
+  %3595 = add nsw i64 %3574, %3594
+  %3596 = inttoptr i64 %3595 to ptr
+  %3597 = load i64, ptr %3596, align 1
+  %3598 = and i64 %3587, 7
+  %3599 = ashr i64 %3597, %3598
+  %3600 = and i64 %3599, %3589
+  %3601 = shl nuw nsw i64 %3600, 3
+  %3602 = add i64 %3592, %3601
+  %3603 = inttoptr i64 %3602 to ptr
+  %3604 = load i64, ptr %3603, align 8
+  %3605 = add i64 %3582, %3387
+  %3606 = inttoptr i64 %3605 to ptr
+  %3607 = load i64, ptr %3606, align 8
+  %3608 = xor i64 %3607, %3604
+  %3609 = or i64 %3608, %3579
+  %3610 = icmp eq i64 %3581, %3555
+  br i1 %3610, label %3611, label %3578
+3611:
+  %3612 = icmp eq i64 %3609, 0
+  br i1 %3612, label %3758, label %3734
 3613:
-  %3614 = tail call i64 @llvm.usub.sat.i64(i64 %3611, i64 12)
-  %3615 = icmp samesign ult i64 %3611, 13
-  br i1 %3615, label %3649, label %3616
-3616:
-  %3617 = phi i64 [ %3646, %3616 ], [ 0, %3613 ]
-  %3618 = phi i64 [ %3647, %3616 ], [ 0, %3613 ]
-  %3619 = shl nsw i64 %3618, 3
-  %3620 = add nsw i64 %3619, %3610
-  %3621 = add nsw i64 %3619, %3384
-  %3622 = inttoptr i64 %3620 to ptr
-  %3623 = load <4 x i64>, ptr %3622, align 8
-  %3624 = add i64 %3620, 32
-  %3625 = inttoptr i64 %3624 to ptr
-  %3626 = load <4 x i64>, ptr %3625, align 8
-  %3627 = add i64 %3620, 64
-  %3628 = inttoptr i64 %3627 to ptr
-  %3629 = load <4 x i64>, ptr %3628, align 8
-  %3630 = inttoptr i64 %3621 to ptr
-  %3631 = load <4 x i64>, ptr %3630, align 8
-  %3632 = add i64 %3621, 32
-  %3633 = inttoptr i64 %3632 to ptr
-  %3634 = load <4 x i64>, ptr %3633, align 8
-  %3635 = add i64 %3621, 64
-  %3636 = inttoptr i64 %3635 to ptr
-  %3637 = load <4 x i64>, ptr %3636, align 8
-  %3638 = icmp ne <4 x i64> %3623, %3631
-  %3639 = icmp ne <4 x i64> %3626, %3634
-  %3640 = or <4 x i1> %3638, %3639
-  %3641 = icmp ne <4 x i64> %3629, %3637
-  %3642 = or <4 x i1> %3640, %3641
-  %3643 = bitcast <4 x i1> %3642 to i4
-  %3644 = icmp ne i4 %3643, 0
-  %3645 = zext i1 %3644 to i64
-  %3646 = or i64 %3617, %3645
-  %3647 = add nuw nsw i64 %3618, 12
-  %3648 = icmp slt i64 %3647, %3614
-  br i1 %3648, label %3616, label %3649
-3649:
-  %3650 = phi i64 [ 0, %3613 ], [ %3646, %3616 ]
-  %3651 = shl nsw i64 %3614, 3
-  %3652 = add nsw i64 %3651, %3610
-  %3653 = add nsw i64 %3651, %3384
-  %3654 = sub nsw i64 %3611, %3614
-  %3655 = add nsw i64 %3654, -4
-  %3656 = inttoptr i64 %3652 to ptr
-  %3657 = load <4 x i64>, ptr %3656, align 8
-  %3658 = shl i64 %3655, 2
-  %3659 = and i64 %3658, -8
-  %3660 = add i64 %3659, %3652
-  %3661 = inttoptr i64 %3660 to ptr
-  %3662 = load <4 x i64>, ptr %3661, align 8
-  %3663 = shl i64 %3655, 3
-  %3664 = add i64 %3663, %3652
+  %3614 = add nsw i64 %3440, 8
+  %3615 = load i64, ptr %41, align 8
+  %3616 = icmp sgt i64 %3615, 3
+  br i1 %3616, label %3617, label %3688
+3617:
+  %3618 = tail call i64 @llvm.usub.sat.i64(i64 %3615, i64 12)
+  %3619 = icmp samesign ult i64 %3615, 13
+  br i1 %3619, label %3653, label %3620
+3620:
+  %3621 = phi i64 [ %3650, %3620 ], [ 0, %3617 ]
+  %3622 = phi i64 [ %3651, %3620 ], [ 0, %3617 ]
+  %3623 = shl nsw i64 %3622, 3
+  %3624 = add nsw i64 %3623, %3614
+  %3625 = add nsw i64 %3623, %3387
+  %3626 = inttoptr i64 %3624 to ptr
+  %3627 = load <4 x i64>, ptr %3626, align 8
+  %3628 = add i64 %3624, 32
+  %3629 = inttoptr i64 %3628 to ptr
+  %3630 = load <4 x i64>, ptr %3629, align 8
+  %3631 = add i64 %3624, 64
+  %3632 = inttoptr i64 %3631 to ptr
+  %3633 = load <4 x i64>, ptr %3632, align 8
+  %3634 = inttoptr i64 %3625 to ptr
+  %3635 = load <4 x i64>, ptr %3634, align 8
+  %3636 = add i64 %3625, 32
+  %3637 = inttoptr i64 %3636 to ptr
+  %3638 = load <4 x i64>, ptr %3637, align 8
+  %3639 = add i64 %3625, 64
+  %3640 = inttoptr i64 %3639 to ptr
+  %3641 = load <4 x i64>, ptr %3640, align 8
+  %3642 = icmp ne <4 x i64> %3627, %3635
+  %3643 = icmp ne <4 x i64> %3630, %3638
+  %3644 = or <4 x i1> %3642, %3643
+  %3645 = icmp ne <4 x i64> %3633, %3641
+  %3646 = or <4 x i1> %3644, %3645
+  %3647 = bitcast <4 x i1> %3646 to i4
+  %3648 = icmp ne i4 %3647, 0
+  %3649 = zext i1 %3648 to i64
+  %3650 = or i64 %3621, %3649
+  %3651 = add nuw nsw i64 %3622, 12
+  %3652 = icmp slt i64 %3651, %3618
+  br i1 %3652, label %3620, label %3653
+3653:
+  %3654 = phi i64 [ 0, %3617 ], [ %3650, %3620 ]
+  %3655 = shl nsw i64 %3618, 3
+  %3656 = add nsw i64 %3655, %3614
+  %3657 = add nsw i64 %3655, %3387
+  %3658 = sub nsw i64 %3615, %3618
+  %3659 = add nsw i64 %3658, -4
+  %3660 = inttoptr i64 %3656 to ptr
+  %3661 = load <4 x i64>, ptr %3660, align 8
+  %3662 = shl i64 %3659, 2
+  %3663 = and i64 %3662, -8
+  %3664 = add i64 %3663, %3656
   %3665 = inttoptr i64 %3664 to ptr
   %3666 = load <4 x i64>, ptr %3665, align 8
-  %3667 = inttoptr i64 %3653 to ptr
-  %3668 = load <4 x i64>, ptr %3667, align 8
-  %3669 = add i64 %3659, %3653
-  %3670 = inttoptr i64 %3669 to ptr
-  %3671 = load <4 x i64>, ptr %3670, align 8
-  %3672 = add i64 %3663, %3653
-  %3673 = inttoptr i64 %3672 to ptr
-  %3674 = load <4 x i64>, ptr %3673, align 8
-  %3675 = icmp ne <4 x i64> %3657, %3668
-  %3676 = icmp ne <4 x i64> %3662, %3671
-  %3677 = or <4 x i1> %3675, %3676
-  %3678 = icmp ne <4 x i64> %3666, %3674
-  %3679 = or <4 x i1> %3677, %3678
-  %3680 = bitcast <4 x i1> %3679 to i4
-  %3681 = icmp ne i4 %3680, 0
-  %3682 = zext i1 %3681 to i64
-  %3683 = or i64 %3650, %3682
-  br label %3709
-3684:
-  %3685 = and i64 %3611, 2
-  %3686 = icmp eq i64 %3685, 0
-  br i1 %3686, label %3694, label %3687
-3687:
-  %3688 = inttoptr i64 %3610 to ptr
-  %3689 = load <2 x i64>, ptr %3688, align 8
-  %3690 = load <2 x i64>, ptr %3387, align 8
-  %3691 = icmp ne <2 x i64> %3689, %3690
-  %3692 = bitcast <2 x i1> %3691 to i2
-  %3693 = zext i2 %3692 to i64
-  br label %3694
-3694:
-  %3695 = phi i64 [ 16, %3687 ], [ 0, %3684 ]
-  %3696 = phi i64 [ %3693, %3687 ], [ 0, %3684 ]
-  %3697 = and i64 %3611, 1
-  %3698 = icmp eq i64 %3697, 0
-  br i1 %3698, label %3709, label %3699
-3699:
-  %3700 = add i64 %3695, %3610
-  %3701 = inttoptr i64 %3700 to ptr
-  %3702 = load i64, ptr %3701, align 8
-  %3703 = add i64 %3695, %3384
-  %3704 = inttoptr i64 %3703 to ptr
-  %3705 = load i64, ptr %3704, align 8
-  %3706 = icmp ne i64 %3702, %3705
-  %3707 = zext i1 %3706 to i64
-  %3708 = or i64 %3696, %3707
-  br label %3709
-3709:
-  %3710 = phi i64 [ %3683, %3649 ], [ %3708, %3699 ], [ %3696, %3694 ]
-  %3711 = icmp eq i64 %3710, 0
-  br i1 %3711, label %3712, label %3730
-3712:
-  %3713 = inttoptr i64 %3437 to ptr
-  %3714 = load i32, ptr %3713, align 4
-  %3715 = load i32, ptr %3381, align 4
-  %3716 = icmp ugt i32 %3714, %3715
-  br i1 %3716, label %3717, label %3754
-3717:
-  %3718 = cmpxchg ptr %3401, i64 %3403, i64 %3389 acq_rel acquire, align 8
-  %3719 = extractvalue { i64, i1 } %3718, 1
-  br i1 %3719, label %3721, label %3720
-3720:
-  br label %3402
+  %3667 = shl i64 %3659, 3
+  %3668 = add i64 %3667, %3656
+  %3669 = inttoptr i64 %3668 to ptr
+  %3670 = load <4 x i64>, ptr %3669, align 8
+  %3671 = inttoptr i64 %3657 to ptr
+  %3672 = load <4 x i64>, ptr %3671, align 8
+  %3673 = add i64 %3663, %3657
+  %3674 = inttoptr i64 %3673 to ptr
+  %3675 = load <4 x i64>, ptr %3674, align 8
+  %3676 = add i64 %3667, %3657
+  %3677 = inttoptr i64 %3676 to ptr
+  %3678 = load <4 x i64>, ptr %3677, align 8
+  %3679 = icmp ne <4 x i64> %3661, %3672
+  %3680 = icmp ne <4 x i64> %3666, %3675
+  %3681 = or <4 x i1> %3679, %3680
+  %3682 = icmp ne <4 x i64> %3670, %3678
+  %3683 = or <4 x i1> %3681, %3682
+  %3684 = bitcast <4 x i1> %3683 to i4
+  %3685 = icmp ne i4 %3684, 0
+  %3686 = zext i1 %3685 to i64
+  %3687 = or i64 %3654, %3686
+  br label %3713
+3688:
+  %3689 = and i64 %3615, 2
+  %3690 = icmp eq i64 %3689, 0
+  br i1 %3690, label %3698, label %3691
+3691:
+  %3692 = inttoptr i64 %3614 to ptr
+  %3693 = load <2 x i64>, ptr %3692, align 8
+  %3694 = load <2 x i64>, ptr %3390, align 8
+  %3695 = icmp ne <2 x i64> %3693, %3694
+  %3696 = bitcast <2 x i1> %3695 to i2
+  %3697 = zext i2 %3696 to i64
+  br label %3698
+3698:
+  %3699 = phi i64 [ 16, %3691 ], [ 0, %3688 ]
+  %3700 = phi i64 [ %3697, %3691 ], [ 0, %3688 ]
+  %3701 = and i64 %3615, 1
+  %3702 = icmp eq i64 %3701, 0
+  br i1 %3702, label %3713, label %3703
+3703:
+  %3704 = add i64 %3699, %3614
+  %3705 = inttoptr i64 %3704 to ptr
+  %3706 = load i64, ptr %3705, align 8
+  %3707 = add i64 %3699, %3387
+  %3708 = inttoptr i64 %3707 to ptr
+  %3709 = load i64, ptr %3708, align 8
+  %3710 = icmp ne i64 %3706, %3709
+  %3711 = zext i1 %3710 to i64
+  %3712 = or i64 %3700, %3711
+  br label %3713
+3713:
+  %3714 = phi i64 [ %3687, %3653 ], [ %3712, %3703 ], [ %3700, %3698 ]
+  %3715 = icmp eq i64 %3714, 0
+  br i1 %3715, label %3716, label %3734
+3716:
+  %3717 = inttoptr i64 %3440 to ptr
+  %3718 = load i32, ptr %3717, align 4
+  %3719 = load i32, ptr %3384, align 4
+  %3720 = icmp ugt i32 %3718, %3719
+  br i1 %3720, label %3721, label %3758
 3721:
-  store i32 -1, ptr %3713, align 4
-  %3722 = load i64, ptr %61, align 8
-  %3723 = load i64, ptr %59, align 8
-  %3724 = lshr i64 %3435, %3723
-  %3725 = shl nuw nsw i64 %3724, 6
-  %3726 = add i64 %3722, 16
-  %3727 = add i64 %3726, %3725
-  %3728 = inttoptr i64 %3727 to ptr
-  %3729 = atomicrmw add ptr %3728, i64 1 acq_rel, align 8
-  br label %3739
-3730:
-  %3731 = load i64, ptr %47, align 8
-  %3732 = add nsw i64 %3400, 8
-  %3733 = sub i64 %3732, %3731
-  %3734 = load i64, ptr %48, align 8
-  %3735 = shl i64 64, %3734
-  %3736 = add nsw i64 %3735, -1
-  %3737 = and i64 %3736, %3733
-  %3738 = add nsw i64 %3737, %3731
-  br label %3399
-3739:
-  %3740 = add nsw i64 %3359, 1
-  %3741 = and i64 %3740, %3765
-  %3742 = icmp eq i64 %3741, 0
-  br i1 %3742, label %3743, label %3754
+  %3722 = cmpxchg ptr %3404, i64 %3406, i64 %3392 acq_rel acquire, align 8
+  %3723 = extractvalue { i64, i1 } %3722, 1
+  br i1 %3723, label %3725, label %3724
+3724:
+  br label %3405
+3725:
+  store i32 -1, ptr %3717, align 4
+  %3726 = load i64, ptr %61, align 8
+  %3727 = load i64, ptr %59, align 8
+  %3728 = lshr i64 %3438, %3727
+  %3729 = shl nuw nsw i64 %3728, 6
+  %3730 = add i64 %3726, 16
+  %3731 = add i64 %3730, %3729
+  %3732 = inttoptr i64 %3731 to ptr
+  %3733 = atomicrmw add ptr %3732, i64 1 acq_rel, align 8
+  br label %3743
+3734:
+  %3735 = load i64, ptr %47, align 8
+  %3736 = add nsw i64 %3403, 8
+  %3737 = sub i64 %3736, %3735
+  %3738 = load i64, ptr %48, align 8
+  %3739 = shl i64 64, %3738
+  %3740 = add nsw i64 %3739, -1
+  %3741 = and i64 %3740, %3737
+  %3742 = add nsw i64 %3741, %3735
+  br label %3402
 3743:
-  %3744 = load i64, ptr %61, align 8
-  %3745 = load i64, ptr %59, align 8
-  %3746 = ashr i64 %3359, %3745
-  %3747 = shl nsw i64 %3746, 6
-  %3748 = add i64 %3744, 8
-  %3749 = add i64 %3748, %3747
-  %3750 = inttoptr i64 %3749 to ptr
-  store i64 %2198, ptr %3750, align 8
-  br label %3754
-3751:
-  %3752 = phi i64 [ %2825, %3757 ], [ %2825, %3315 ], [ %3317, %3316 ]
-  %3753 = icmp sgt i64 %3752, -1
-  br i1 %3753, label %4311, label %4322
-3754:
-  %3755 = phi i64 [ -1, %3743 ], [ %3740, %3739 ], [ %3359, %3545 ], [ %3359, %3548 ], [ %3359, %3607 ], [ %3359, %3712 ]
-  %3756 = icmp eq i64 %3337, 0
-  br i1 %3756, label %3316, label %3331
-3757:
-  %3758 = urem i64 %2826, 60
-  %3759 = icmp ne i64 %3758, 0
-  %3760 = udiv i64 %2826, 60
-  %3761 = zext i1 %3759 to i64
-  %3762 = add nuw nsw i64 %3760, %3761
-  %3763 = icmp eq i64 %3762, 0
-  br i1 %3763, label %3751, label %3764
-3764:
-  %3765 = add nsw i64 %2198, -1
-  br label %3319
-3766:
-  %3767 = phi i64 [ %3804, %3766 ], [ 0, %3319 ]
-  %3768 = phi i64 [ %3770, %3766 ], [ %3327, %3319 ]
-  %3769 = phi i64 [ %3771, %3766 ], [ %3322, %3319 ]
-  %3770 = add nsw i64 %3768, -1
-  %3771 = add i64 %3769, 1
-  %3772 = shl i64 %3769, 3
-  %3773 = add i64 %3772, %2195
-  %3774 = inttoptr i64 %3773 to ptr
-  %3775 = load i64, ptr %3774, align 8
-  %3776 = and i64 %3775, -2
-  %3777 = shl i64 %3769, 2
-  %3778 = add i64 %3777, %2194
-  %3779 = inttoptr i64 %3778 to ptr
-  %3780 = load i32, ptr %3779, align 4
-  %3781 = shl i64 %3775, 3
-  %3782 = and i64 %3781, 8
-  %3783 = sub nsw i64 %3776, %3782
-  %3784 = inttoptr i64 %3783 to ptr
-  %3785 = load i32, ptr %3784, align 4
-  %3786 = icmp ult i32 %3780, %3785
-  %3787 = and i64 %3775, 1
-  %3788 = select i1 %3786, i64 %3787, i64 0
-  %3789 = icmp eq i64 %3776, %2192
-  %3790 = shl nsw i64 %3769, 4
-  %3791 = add nsw i64 %3790, %2193
-  %3792 = inttoptr i64 %3776 to ptr
-  %3793 = load <2 x i64>, ptr %3792, align 8
-  %3794 = inttoptr i64 %3791 to ptr
-  %3795 = load <2 x i64>, ptr %3794, align 8
-  %3796 = icmp ne <2 x i64> %3793, %3795
-  %3797 = bitcast <2 x i1> %3796 to i2
-  %3798 = icmp ne i2 %3797, 0
-  %3799 = or i1 %3789, %3798
-  %3800 = zext i1 %3799 to i64
-  %3801 = or i64 %3788, %3800
-  %3802 = sub nsw i64 %3769, %3322
-  %3803 = shl nuw i64 %3801, %3802
-  %3804 = or i64 %3803, %3767
-  %3805 = icmp samesign ugt i64 %3768, 1
-  br i1 %3805, label %3766, label %3329
-3806:
-  br i1 %2827, label %4247, label %4253
-3807:
-  %3808 = phi i64 [ %3811, %3820 ], [ %3811, %3810 ], [ %4251, %4250 ]
-  %3809 = icmp sgt i64 %3812, 1
-  br i1 %3809, label %3810, label %4247
+  %3744 = add nsw i64 %3362, 1
+  %3745 = and i64 %3744, %3769
+  %3746 = icmp eq i64 %3745, 0
+  br i1 %3746, label %3747, label %3758
+3747:
+  %3748 = load i64, ptr %61, align 8
+  %3749 = load i64, ptr %59, align 8
+  %3750 = ashr i64 %3362, %3749
+  %3751 = shl nsw i64 %3750, 6
+  %3752 = add i64 %3748, 8
+  %3753 = add i64 %3752, %3751
+  %3754 = inttoptr i64 %3753 to ptr
+  store i64 %2199, ptr %3754, align 8
+  br label %3758
+3755:
+  %3756 = phi i64 [ %2827, %3761 ], [ %2827, %3318 ], [ %3320, %3319 ]
+  %3757 = icmp sgt i64 %3756, -1
+  br i1 %3757, label %4316, label %4327
+3758:
+  %3759 = phi i64 [ -1, %3747 ], [ %3744, %3743 ], [ %3362, %3548 ], [ %3362, %3551 ], [ %3362, %3611 ], [ %3362, %3716 ]
+  %3760 = icmp eq i64 %3340, 0
+  br i1 %3760, label %3319, label %3334
+3761:
+  %3762 = urem i64 %2828, 60
+  %3763 = icmp ne i64 %3762, 0
+  %3764 = udiv i64 %2828, 60
+  %3765 = zext i1 %3763 to i64
+  %3766 = add nuw nsw i64 %3764, %3765
+  %3767 = icmp eq i64 %3766, 0
+  br i1 %3767, label %3755, label %3768
+3768:
+  %3769 = add nsw i64 %2199, -1
+  br label %3322
+3770:
+  %3771 = phi i64 [ %3808, %3770 ], [ 0, %3322 ]
+  %3772 = phi i64 [ %3774, %3770 ], [ %3330, %3322 ]
+  %3773 = phi i64 [ %3775, %3770 ], [ %3325, %3322 ]
+  %3774 = add nsw i64 %3772, -1
+  %3775 = add i64 %3773, 1
+  %3776 = shl i64 %3773, 3
+  %3777 = add i64 %3776, %2196
+  %3778 = inttoptr i64 %3777 to ptr
+  %3779 = load i64, ptr %3778, align 8
+  %3780 = and i64 %3779, -2
+  %3781 = shl i64 %3773, 2
+  %3782 = add i64 %3781, %2195
+  %3783 = inttoptr i64 %3782 to ptr
+  %3784 = load i32, ptr %3783, align 4
+  %3785 = shl i64 %3779, 3
+  %3786 = and i64 %3785, 8
+  %3787 = sub nsw i64 %3780, %3786
+  %3788 = inttoptr i64 %3787 to ptr
+  %3789 = load i32, ptr %3788, align 4
+  %3790 = icmp ult i32 %3784, %3789
+  %3791 = and i64 %3779, 1
+  %3792 = select i1 %3790, i64 %3791, i64 0
+  %3793 = icmp eq i64 %3780, %2193
+  %3794 = shl nsw i64 %3773, 4
+  %3795 = add nsw i64 %3794, %2194
+  %3796 = inttoptr i64 %3780 to ptr
+  %3797 = load <2 x i64>, ptr %3796, align 8
+  %3798 = inttoptr i64 %3795 to ptr
+  %3799 = load <2 x i64>, ptr %3798, align 8
+  %3800 = icmp ne <2 x i64> %3797, %3799
+  %3801 = bitcast <2 x i1> %3800 to i2
+  %3802 = icmp ne i2 %3801, 0
+  %3803 = or i1 %3793, %3802
+  %3804 = zext i1 %3803 to i64
+  %3805 = or i64 %3792, %3804
+  %3806 = sub nsw i64 %3773, %3325
+  %3807 = shl nuw i64 %3805, %3806
+  %3808 = or i64 %3807, %3771
+  %3809 = icmp samesign ugt i64 %3772, 1
+  br i1 %3809, label %3770, label %3332
 3810:
-  %3811 = phi i64 [ %2825, %4260 ], [ %3808, %3807 ]
-  %3812 = phi i64 [ %4258, %4260 ], [ %3814, %3807 ]
-  %3813 = phi i64 [ 0, %4260 ], [ %3815, %3807 ]
-  %3814 = add nsw i64 %3812, -1
-  %3815 = add i64 %3813, 60
-  %3816 = load i64, ptr %40, align 8
-  %3817 = tail call i64 @llvm.smin.i64(i64 %3816, i64 %3815)
-  %3818 = sub i64 %3817, %3813
-  %3819 = icmp slt i64 %3818, 1
-  br i1 %3819, label %3807, label %4262
-3820:
-  %3821 = icmp eq i64 %4309, 0
-  br i1 %3821, label %3807, label %3822
-3822:
-  %3823 = phi i64 [ %4251, %4250 ], [ %3811, %3820 ]
-  %3824 = phi i64 [ %3828, %4250 ], [ %4309, %3820 ]
-  %3825 = tail call i64 @llvm.cttz.i64(i64 %3824, i1 true)
-  %3826 = add nsw i64 %3825, %3813
-  %3827 = add nsw i64 %3824, -1
-  %3828 = and i64 %3827, %3824
-  %3829 = icmp slt i64 %3823, 0
-  br i1 %3829, label %3834, label %3830
-3830:
-  %3831 = shl i64 %3826, 2
-  %3832 = add i64 %3831, %2194
-  %3833 = inttoptr i64 %3832 to ptr
-  br label %3848
+  br i1 %2829, label %4252, label %4258
+3811:
+  %3812 = phi i64 [ %3815, %3824 ], [ %3815, %3814 ], [ %4256, %4255 ]
+  %3813 = icmp sgt i64 %3816, 1
+  br i1 %3813, label %3814, label %4252
+3814:
+  %3815 = phi i64 [ %2827, %4265 ], [ %3812, %3811 ]
+  %3816 = phi i64 [ %4263, %4265 ], [ %3818, %3811 ]
+  %3817 = phi i64 [ 0, %4265 ], [ %3819, %3811 ]
+  %3818 = add nsw i64 %3816, -1
+  %3819 = add i64 %3817, 60
+  %3820 = load i64, ptr %40, align 8
+  %3821 = tail call i64 @llvm.smin.i64(i64 %3820, i64 %3819)
+  %3822 = sub i64 %3821, %3817
+  %3823 = icmp slt i64 %3822, 1
+  br i1 %3823, label %3811, label %4267
+3824:
+  %3825 = icmp eq i64 %4314, 0
+  br i1 %3825, label %3811, label %3826
+3826:
+  %3827 = phi i64 [ %4256, %4255 ], [ %3815, %3824 ]
+  %3828 = phi i64 [ %3832, %4255 ], [ %4314, %3824 ]
+  %3829 = tail call i64 @llvm.cttz.i64(i64 %3828, i1 true)
+  %3830 = add nsw i64 %3829, %3817
+  %3831 = add nsw i64 %3828, -1
+  %3832 = and i64 %3831, %3828
+  %3833 = icmp slt i64 %3827, 0
+  br i1 %3833, label %3838, label %3834
 3834:
-  %3835 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %3836 = shl i64 %3835, %2197
-  %3837 = load i64, ptr %61, align 8
-  %3838 = load i64, ptr %59, align 8
-  %3839 = ashr i64 %3836, %3838
-  %3840 = shl nsw i64 %3839, 6
-  %3841 = add nsw i64 %3840, %3837
-  %3842 = shl i64 %3826, 2
-  %3843 = add i64 %3842, %2194
-  %3844 = inttoptr i64 %3843 to ptr
-  %3845 = load i32, ptr %3844, align 4
-  %3846 = zext i32 %3845 to i64
-  %3847 = inttoptr i64 %3841 to ptr
-  store i64 %3846, ptr %3847, align 8
-  br label %3848
-3848:
-  %3849 = phi ptr [ %3833, %3830 ], [ %3844, %3834 ]
-  %3850 = phi i64 [ %3823, %3830 ], [ %3836, %3834 ]
-  %3851 = load i64, ptr %44, align 8
-  %3852 = shl i64 %3826, 3
-  %3853 = add i64 %3851, %3852
-  %3854 = inttoptr i64 %3853 to ptr
-  %3855 = load i64, ptr %3854, align 8
-  %3856 = and i64 %3855, -4294967296
-  %3857 = shl nsw i64 %3850, 5
-  %3858 = add nsw i64 %3857, %2196
-  %3859 = load i64, ptr %51, align 8
-  %3860 = add i64 %3859, %3852
-  %3861 = inttoptr i64 %3860 to ptr
-  %3862 = load i64, ptr %3861, align 8
-  %3863 = add nsw i64 %3858, 512
-  %3864 = inttoptr i64 %3863 to ptr
-  tail call void @llvm.prefetch.p0(ptr %3864, i32 0, i32 3, i32 1)
-  %3865 = load i64, ptr %47, align 8
-  %3866 = sub nsw i64 %3862, %3865
-  %3867 = shl i64 %3866, 29
-  %3868 = and i64 %3867, -4294967296
-  %3869 = load i32, ptr %3849, align 4
-  %3870 = zext i32 %3869 to i64
-  %3871 = or disjoint i64 %3868, %3870
-  %3872 = inttoptr i64 %3858 to ptr
-  store i64 %3871, ptr %3872, align 8
-  %3873 = mul nsw i64 %3826, 24
-  %3874 = add nsw i64 %3873, %2193
-  %3875 = add nsw i64 %3858, 8
-  %3876 = inttoptr i64 %3874 to ptr
-  %3877 = load <2 x i64>, ptr %3876, align 8
-  %3878 = inttoptr i64 %3875 to ptr
-  store <2 x i64> %3877, ptr %3878, align 8
-  %3879 = add i64 %3874, 16
-  %3880 = inttoptr i64 %3879 to ptr
-  %3881 = load i64, ptr %3880, align 8
-  %3882 = add i64 %3858, 24
-  %3883 = inttoptr i64 %3882 to ptr
-  store i64 %3881, ptr %3883, align 8
-  %3884 = add nsw i64 %3850, 4026531841
-  %3885 = or i64 %3856, %3884
-  %3886 = inttoptr i64 %3862 to ptr
-  %3887 = load atomic i64, ptr %3886 acquire, align 8
-  %3888 = icmp eq i64 %3887, 0
-  br i1 %3888, label %3889, label %3892
-3889:
-  %3890 = cmpxchg ptr %3886, i64 0, i64 %3885 acq_rel acquire, align 8
-  %3891 = extractvalue { i64, i1 } %3890, 1
-  br i1 %3891, label %4235, label %3892
-3892:
-  %3893 = add i64 %3858, 4
-  %3894 = inttoptr i64 %3893 to ptr
-  br label %3895
-3895:
-  %3896 = phi i64 [ %4234, %4226 ], [ %3862, %3892 ]
-  %3897 = inttoptr i64 %3896 to ptr
-  br label %3898
-3898:
-  %3899 = load atomic i64, ptr %3897 acquire, align 8
-  %3900 = and i64 %3899, 4294967295
-  %3901 = load i64, ptr %47, align 8
-  %3902 = sub nsw i64 %3896, %3901
-  %3903 = lshr i64 %3902, 3
-  %3904 = trunc i64 %3903 to i32
-  store i32 %3904, ptr %3894, align 4
-  %3905 = icmp eq i64 %3899, 0
-  br i1 %3905, label %3906, label %3923
-3906:
-  %3907 = cmpxchg ptr %3897, i64 0, i64 %3885 acq_rel acquire, align 8
-  %3908 = extractvalue { i64, i1 } %3907, 1
-  br i1 %3908, label %3909, label %4216
-3909:
-  %3910 = load i64, ptr %47, align 8
-  %3911 = load i64, ptr %48, align 8
-  %3912 = sub nsw i64 64, %3911
-  %3913 = lshr i64 %3885, %3912
-  %3914 = shl i64 %3913, 6
-  %3915 = add i64 %3910, %3914
-  %3916 = sub i64 %3896, %3915
-  %3917 = shl i64 64, %3911
-  %3918 = add nsw i64 %3917, -1
-  %3919 = and i64 %3916, %3918
-  %3920 = ashr i64 %3919, 6
-  %3921 = load i64, ptr %62, align 8
-  %3922 = tail call i64 @llvm.smax.i64(i64 %3920, i64 %3921)
-  store i64 %3922, ptr %62, align 8
-  br label %4235
-3923:
-  %3924 = xor i64 %3899, %3885
-  %3925 = icmp ult i64 %3924, 4294967296
-  br i1 %3925, label %3926, label %4226
-3926:
-  %3927 = load i64, ptr %55, align 8
-  %3928 = load i64, ptr %1, align 8
-  %3929 = shl i64 %3928, 3
-  %3930 = add i64 %3929, 8
-  %3931 = add nsw i64 %3900, -4026531841
-  %3932 = mul nsw i64 %3930, %3931
-  %3933 = add nsw i64 %3932, %3927
-  %3934 = icmp samesign ult i64 %3900, 4026531841
-  br i1 %3934, label %3935, label %4105
-3935:
-  %3936 = add nsw i64 %3900, -1
-  %3937 = load i64, ptr %52, align 8
-  %3938 = icmp sgt i64 %3900, %3937
-  br i1 %3938, label %3939, label %4044
+  %3835 = shl i64 %3830, 2
+  %3836 = add i64 %3835, %2195
+  %3837 = inttoptr i64 %3836 to ptr
+  br label %3852
+3838:
+  %3839 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %3840 = shl i64 %3839, %2198
+  %3841 = load i64, ptr %61, align 8
+  %3842 = load i64, ptr %59, align 8
+  %3843 = ashr i64 %3840, %3842
+  %3844 = shl nsw i64 %3843, 6
+  %3845 = add nsw i64 %3844, %3841
+  %3846 = shl i64 %3830, 2
+  %3847 = add i64 %3846, %2195
+  %3848 = inttoptr i64 %3847 to ptr
+  %3849 = load i32, ptr %3848, align 4
+  %3850 = zext i32 %3849 to i64
+  %3851 = inttoptr i64 %3845 to ptr
+  store i64 %3850, ptr %3851, align 8
+  br label %3852
+3852:
+  %3853 = phi ptr [ %3837, %3834 ], [ %3848, %3838 ]
+  %3854 = phi i64 [ %3827, %3834 ], [ %3840, %3838 ]
+  %3855 = load i64, ptr %44, align 8
+  %3856 = shl i64 %3830, 3
+  %3857 = add i64 %3855, %3856
+  %3858 = inttoptr i64 %3857 to ptr
+  %3859 = load i64, ptr %3858, align 8
+  %3860 = and i64 %3859, -4294967296
+  %3861 = shl nsw i64 %3854, 5
+  %3862 = add nsw i64 %3861, %2197
+  %3863 = load i64, ptr %51, align 8
+  %3864 = add i64 %3863, %3856
+  %3865 = inttoptr i64 %3864 to ptr
+  %3866 = load i64, ptr %3865, align 8
+  %3867 = add nsw i64 %3862, 512
+  %3868 = inttoptr i64 %3867 to ptr
+  tail call void @llvm.prefetch.p0(ptr %3868, i32 0, i32 3, i32 1)
+  %3869 = load i64, ptr %47, align 8
+  %3870 = sub nsw i64 %3866, %3869
+  %3871 = shl i64 %3870, 29
+  %3872 = and i64 %3871, -4294967296
+  %3873 = load i32, ptr %3853, align 4
+  %3874 = zext i32 %3873 to i64
+  %3875 = or disjoint i64 %3872, %3874
+  %3876 = inttoptr i64 %3862 to ptr
+  store i64 %3875, ptr %3876, align 8
+  %3877 = mul nsw i64 %3830, 24
+  %3878 = add nsw i64 %3877, %2194
+  %3879 = add nsw i64 %3862, 8
+  %3880 = inttoptr i64 %3878 to ptr
+  %3881 = load <2 x i64>, ptr %3880, align 8
+  %3882 = inttoptr i64 %3879 to ptr
+  store <2 x i64> %3881, ptr %3882, align 8
+  %3883 = add i64 %3878, 16
+  %3884 = inttoptr i64 %3883 to ptr
+  %3885 = load i64, ptr %3884, align 8
+  %3886 = add i64 %3862, 24
+  %3887 = inttoptr i64 %3886 to ptr
+  store i64 %3885, ptr %3887, align 8
+  %3888 = add nsw i64 %3854, 4026531841
+  %3889 = or i64 %3860, %3888
+  %3890 = inttoptr i64 %3866 to ptr
+  %3891 = load atomic i64, ptr %3890 acquire, align 8
+  %3892 = icmp eq i64 %3891, 0
+  br i1 %3892, label %3893, label %3896
+3893:
+  %3894 = cmpxchg ptr %3890, i64 0, i64 %3889 acq_rel acquire, align 8
+  %3895 = extractvalue { i64, i1 } %3894, 1
+  br i1 %3895, label %4240, label %3896
+3896:
+  %3897 = add i64 %3862, 4
+  %3898 = inttoptr i64 %3897 to ptr
+  br label %3899
+3899:
+  %3900 = phi i64 [ %4239, %4231 ], [ %3866, %3896 ]
+  %3901 = inttoptr i64 %3900 to ptr
+  br label %3902
+3902:
+  %3903 = load atomic i64, ptr %3901 acquire, align 8
+  %3904 = and i64 %3903, 4294967295
+  %3905 = load i64, ptr %47, align 8
+  %3906 = sub nsw i64 %3900, %3905
+  %3907 = lshr i64 %3906, 3
+  %3908 = trunc i64 %3907 to i32
+  store i32 %3908, ptr %3898, align 4
+  %3909 = icmp eq i64 %3903, 0
+  br i1 %3909, label %3910, label %3927
+3910:
+  %3911 = cmpxchg ptr %3901, i64 0, i64 %3889 acq_rel acquire, align 8
+  %3912 = extractvalue { i64, i1 } %3911, 1
+  br i1 %3912, label %3913, label %4221
+3913:
+  %3914 = load i64, ptr %47, align 8
+  %3915 = load i64, ptr %48, align 8
+  %3916 = sub nsw i64 64, %3915
+  %3917 = lshr i64 %3889, %3916
+  %3918 = shl i64 %3917, 6
+  %3919 = add i64 %3914, %3918
+  %3920 = sub i64 %3900, %3919
+  %3921 = shl i64 64, %3915
+  %3922 = add nsw i64 %3921, -1
+  %3923 = and i64 %3920, %3922
+  %3924 = ashr i64 %3923, 6
+  %3925 = load i64, ptr %62, align 8
+  %3926 = tail call i64 @llvm.smax.i64(i64 %3924, i64 %3925)
+  store i64 %3926, ptr %62, align 8
+  br label %4240
+3927:
+  %3928 = xor i64 %3903, %3889
+  %3929 = icmp ult i64 %3928, 4294967296
+  br i1 %3929, label %3930, label %4231
+3930:
+  %3931 = load i64, ptr %55, align 8
+  %3932 = load i64, ptr %1, align 8
+  %3933 = shl i64 %3932, 3
+  %3934 = add i64 %3933, 8
+  %3935 = add nsw i64 %3904, -4026531841
+  %3936 = mul nsw i64 %3934, %3935
+  %3937 = add nsw i64 %3936, %3931
+  %3938 = icmp samesign ult i64 %3904, 4026531841
+  br i1 %3938, label %3939, label %4110
 3939:
-  %3940 = load i64, ptr %29, align 8
-  %3941 = mul nsw i64 %3929, %3936
-  %3942 = add nsw i64 %3940, %3941
-  %3943 = load i64, ptr %41, align 8
-  %3944 = icmp sgt i64 %3943, 3
-  br i1 %3944, label %3945, label %4016
-3945:
-  %3946 = tail call i64 @llvm.usub.sat.i64(i64 %3943, i64 12)
-  %3947 = icmp samesign ult i64 %3943, 13
-  br i1 %3947, label %3981, label %3948
-3948:
-  %3949 = phi i64 [ %3978, %3948 ], [ 0, %3945 ]
-  %3950 = phi i64 [ %3979, %3948 ], [ 0, %3945 ]
-  %3951 = shl nsw i64 %3950, 3
-  %3952 = add nsw i64 %3951, %3942
-  %3953 = add nsw i64 %3951, %3875
-  %3954 = inttoptr i64 %3952 to ptr
-  %3955 = load <4 x i64>, ptr %3954, align 8
-  %3956 = add i64 %3952, 32
-  %3957 = inttoptr i64 %3956 to ptr
-  %3958 = load <4 x i64>, ptr %3957, align 8
-  %3959 = add i64 %3952, 64
-  %3960 = inttoptr i64 %3959 to ptr
-  %3961 = load <4 x i64>, ptr %3960, align 8
-  %3962 = inttoptr i64 %3953 to ptr
-  %3963 = load <4 x i64>, ptr %3962, align 8
-  %3964 = add i64 %3953, 32
-  %3965 = inttoptr i64 %3964 to ptr
-  %3966 = load <4 x i64>, ptr %3965, align 8
-  %3967 = add i64 %3953, 64
-  %3968 = inttoptr i64 %3967 to ptr
-  %3969 = load <4 x i64>, ptr %3968, align 8
-  %3970 = icmp ne <4 x i64> %3955, %3963
-  %3971 = icmp ne <4 x i64> %3958, %3966
-  %3972 = or <4 x i1> %3970, %3971
-  %3973 = icmp ne <4 x i64> %3961, %3969
-  %3974 = or <4 x i1> %3972, %3973
-  %3975 = bitcast <4 x i1> %3974 to i4
-  %3976 = icmp ne i4 %3975, 0
-  %3977 = zext i1 %3976 to i64
-  %3978 = or i64 %3949, %3977
-  %3979 = add nuw nsw i64 %3950, 12
-  %3980 = icmp slt i64 %3979, %3946
-  br i1 %3980, label %3948, label %3981
-3981:
-  %3982 = phi i64 [ 0, %3945 ], [ %3978, %3948 ]
-  %3983 = shl nsw i64 %3946, 3
-  %3984 = add nsw i64 %3983, %3942
-  %3985 = add nsw i64 %3983, %3875
-  %3986 = sub nsw i64 %3943, %3946
-  %3987 = add nsw i64 %3986, -4
-  %3988 = inttoptr i64 %3984 to ptr
-  %3989 = load <4 x i64>, ptr %3988, align 8
-  %3990 = shl i64 %3987, 2
-  %3991 = and i64 %3990, -8
-  %3992 = add i64 %3991, %3984
-  %3993 = inttoptr i64 %3992 to ptr
-  %3994 = load <4 x i64>, ptr %3993, align 8
-  %3995 = shl i64 %3987, 3
-  %3996 = add i64 %3995, %3984
+  %3940 = add nsw i64 %3904, -1
+  %3941 = load i64, ptr %52, align 8
+  %3942 = icmp sgt i64 %3904, %3941
+  br i1 %3942, label %3943, label %4048
+3943:
+  %3944 = load i64, ptr %29, align 8
+  %3945 = mul nsw i64 %3933, %3940
+  %3946 = add nsw i64 %3944, %3945
+  %3947 = load i64, ptr %41, align 8
+  %3948 = icmp sgt i64 %3947, 3
+  br i1 %3948, label %3949, label %4020
+3949:
+  %3950 = tail call i64 @llvm.usub.sat.i64(i64 %3947, i64 12)
+  %3951 = icmp samesign ult i64 %3947, 13
+  br i1 %3951, label %3985, label %3952
+3952:
+  %3953 = phi i64 [ %3982, %3952 ], [ 0, %3949 ]
+  %3954 = phi i64 [ %3983, %3952 ], [ 0, %3949 ]
+  %3955 = shl nsw i64 %3954, 3
+  %3956 = add nsw i64 %3955, %3946
+  %3957 = add nsw i64 %3955, %3879
+  %3958 = inttoptr i64 %3956 to ptr
+  %3959 = load <4 x i64>, ptr %3958, align 8
+  %3960 = add i64 %3956, 32
+  %3961 = inttoptr i64 %3960 to ptr
+  %3962 = load <4 x i64>, ptr %3961, align 8
+  %3963 = add i64 %3956, 64
+  %3964 = inttoptr i64 %3963 to ptr
+  %3965 = load <4 x i64>, ptr %3964, align 8
+  %3966 = inttoptr i64 %3957 to ptr
+  %3967 = load <4 x i64>, ptr %3966, align 8
+  %3968 = add i64 %3957, 32
+  %3969 = inttoptr i64 %3968 to ptr
+  %3970 = load <4 x i64>, ptr %3969, align 8
+  %3971 = add i64 %3957, 64
+  %3972 = inttoptr i64 %3971 to ptr
+  %3973 = load <4 x i64>, ptr %3972, align 8
+  %3974 = icmp ne <4 x i64> %3959, %3967
+  %3975 = icmp ne <4 x i64> %3962, %3970
+  %3976 = or <4 x i1> %3974, %3975
+  %3977 = icmp ne <4 x i64> %3965, %3973
+  %3978 = or <4 x i1> %3976, %3977
+  %3979 = bitcast <4 x i1> %3978 to i4
+  %3980 = icmp ne i4 %3979, 0
+  %3981 = zext i1 %3980 to i64
+  %3982 = or i64 %3953, %3981
+  %3983 = add nuw nsw i64 %3954, 12
+  %3984 = icmp slt i64 %3983, %3950
+  br i1 %3984, label %3952, label %3985
+3985:
+  %3986 = phi i64 [ 0, %3949 ], [ %3982, %3952 ]
+  %3987 = shl nsw i64 %3950, 3
+  %3988 = add nsw i64 %3987, %3946
+  %3989 = add nsw i64 %3987, %3879
+  %3990 = sub nsw i64 %3947, %3950
+  %3991 = add nsw i64 %3990, -4
+  %3992 = inttoptr i64 %3988 to ptr
+  %3993 = load <4 x i64>, ptr %3992, align 8
+  %3994 = shl i64 %3991, 2
+  %3995 = and i64 %3994, -8
+  %3996 = add i64 %3995, %3988
   %3997 = inttoptr i64 %3996 to ptr
   %3998 = load <4 x i64>, ptr %3997, align 8
-  %3999 = inttoptr i64 %3985 to ptr
-  %4000 = load <4 x i64>, ptr %3999, align 8
-  %4001 = add i64 %3991, %3985
-  %4002 = inttoptr i64 %4001 to ptr
-  %4003 = load <4 x i64>, ptr %4002, align 8
-  %4004 = add i64 %3995, %3985
-  %4005 = inttoptr i64 %4004 to ptr
-  %4006 = load <4 x i64>, ptr %4005, align 8
-  %4007 = icmp ne <4 x i64> %3989, %4000
-  %4008 = icmp ne <4 x i64> %3994, %4003
-  %4009 = or <4 x i1> %4007, %4008
-  %4010 = icmp ne <4 x i64> %3998, %4006
-  %4011 = or <4 x i1> %4009, %4010
-  %4012 = bitcast <4 x i1> %4011 to i4
-  %4013 = icmp ne i4 %4012, 0
-  %4014 = zext i1 %4013 to i64
-  %4015 = or i64 %3982, %4014
-  br label %4041
-4016:
-  %4017 = and i64 %3943, 2
-  %4018 = icmp eq i64 %4017, 0
-  br i1 %4018, label %4026, label %4019
-4019:
-  %4020 = inttoptr i64 %3942 to ptr
-  %4021 = load <2 x i64>, ptr %4020, align 8
-  %4022 = load <2 x i64>, ptr %3878, align 8
-  %4023 = icmp ne <2 x i64> %4021, %4022
-  %4024 = bitcast <2 x i1> %4023 to i2
-  %4025 = zext i2 %4024 to i64
-  br label %4026
-4026:
-  %4027 = phi i64 [ 16, %4019 ], [ 0, %4016 ]
-  %4028 = phi i64 [ %4025, %4019 ], [ 0, %4016 ]
-  %4029 = and i64 %3943, 1
-  %4030 = icmp eq i64 %4029, 0
-  br i1 %4030, label %4041, label %4031
-4031:
-  %4032 = add i64 %4027, %3942
-  %4033 = inttoptr i64 %4032 to ptr
-  %4034 = load i64, ptr %4033, align 8
-  %4035 = add i64 %4027, %3875
-  %4036 = inttoptr i64 %4035 to ptr
-  %4037 = load i64, ptr %4036, align 8
-  %4038 = icmp ne i64 %4034, %4037
-  %4039 = zext i1 %4038 to i64
-  %4040 = or i64 %4028, %4039
-  br label %4041
-4041:
-  %4042 = phi i64 [ %4015, %3981 ], [ %4040, %4031 ], [ %4028, %4026 ]
-  %4043 = icmp eq i64 %4042, 0
-  br i1 %4043, label %4250, label %4226
-4044:
-  %4045 = load i64, ptr %57, align 8
-  %4046 = add nsw i64 %4045, 1
-  store i64 %4046, ptr %57, align 8
-  %4047 = load i64, ptr %56, align 8
-  %4048 = load i64, ptr %41, align 8
-  %4049 = inttoptr i64 %4047 to ptr
-  %4050 = load i64, ptr %4049, align 8
-  %4051 = ashr i64 %3936, %4050
-  %4052 = shl nsw i64 %4051, 3
-  %4053 = add i64 %4047, 16
-  %4054 = add i64 %4053, %4052
-  %4055 = inttoptr i64 %4054 to ptr
-  %4056 = load i64, ptr %4055, align 8
-  %4057 = add i64 %4056, 8
-  %4058 = inttoptr i64 %4057 to ptr
-  %4059 = load i64, ptr %4058, align 8
-  %4060 = add nsw i64 %4059, %4056
-  %4061 = shl nsw i64 -1, %4050
-  %4062 = xor i64 %4061, -1
-  %4063 = and i64 %3936, %4062
-  %4064 = inttoptr i64 %4056 to ptr
-  %4065 = load i64, ptr %4064, align 8
-  %4066 = mul nsw i64 %4065, %4063
-  %4067 = add nsw i64 %4060, %4066
-  %4068 = icmp slt i64 %4048, 1
-  br i1 %4068, label %4250, label %4069
-4069:
-  %4070 = add i64 %4056, 16
-  br label %4071
-4071:
-  %4072 = phi i64 [ 0, %4069 ], [ %4101, %4071 ]
-  %4073 = phi i64 [ 0, %4069 ], [ %4074, %4071 ]
-  %4074 = add nuw nsw i64 %4073, 1
-  %4075 = shl i64 %4073, 3
-  %4076 = add i64 %4070, %4075
-  %4077 = inttoptr i64 %4076 to ptr
-  %4078 = load i64, ptr %4077, align 8
-  %4079 = and i64 %4078, 15
-  %4080 = lshr i64 %4078, 4
-  %4081 = lshr i64 %4078, 7
-  %4082 = and i64 %4081, 33554431
-  %4083 = add nsw i64 %4067, %4082
-  %4084 = inttoptr i64 %4083 to ptr
-  %4085 = load i64, ptr %4084, align 1
-  %4086 = and i64 %4080, 7
-  %4087 = ashr i64 %4085, %4086
-  %4088 = shl nsw i64 -1, %4079
-  %4089 = xor i64 %4088, -1
-  %4090 = and i64 %4087, %4089
-  %4091 = ashr i64 %4078, 32
-  %4092 = add nsw i64 %4090, %4091
-  %4093 = shl nsw i64 %4092, 3
-  %4094 = add i64 %4093, %4056
-  %4095 = inttoptr i64 %4094 to ptr
-  %4096 = load i64, ptr %4095, align 8
-  %4097 = add i64 %4075, %3875
-  %4098 = inttoptr i64 %4097 to ptr
-  %4099 = load i64, ptr %4098, align 8
-  %4100 = xor i64 %4099, %4096
-  %4101 = or i64 %4100, %4072
-  %4102 = icmp eq i64 %4074, %4048
-  br i1 %4102, label %4103, label %4071
-4103:
-  %4104 = icmp eq i64 %4101, 0
-  br i1 %4104, label %4250, label %4226
-4105:
-  %4106 = add nsw i64 %3933, 8
-  %4107 = load i64, ptr %41, align 8
-  %4108 = icmp sgt i64 %4107, 3
-  br i1 %4108, label %4109, label %4180
-4109:
-  %4110 = tail call i64 @llvm.usub.sat.i64(i64 %4107, i64 12)
-  %4111 = icmp samesign ult i64 %4107, 13
-  br i1 %4111, label %4145, label %4112
-4112:
-  %4113 = phi i64 [ %4142, %4112 ], [ 0, %4109 ]
-  %4114 = phi i64 [ %4143, %4112 ], [ 0, %4109 ]
-  %4115 = shl nsw i64 %4114, 3
-  %4116 = add nsw i64 %4115, %4106
-  %4117 = add nsw i64 %4115, %3875
-  %4118 = inttoptr i64 %4116 to ptr
-  %4119 = load <4 x i64>, ptr %4118, align 8
-  %4120 = add i64 %4116, 32
-  %4121 = inttoptr i64 %4120 to ptr
-  %4122 = load <4 x i64>, ptr %4121, align 8
-  %4123 = add i64 %4116, 64
-  %4124 = inttoptr i64 %4123 to ptr
-  %4125 = load <4 x i64>, ptr %4124, align 8
-  %4126 = inttoptr i64 %4117 to ptr
+  %3999 = shl i64 %3991, 3
+  %4000 = add i64 %3999, %3988
+  %4001 = inttoptr i64 %4000 to ptr
+  %4002 = load <4 x i64>, ptr %4001, align 8
+  %4003 = inttoptr i64 %3989 to ptr
+  %4004 = load <4 x i64>, ptr %4003, align 8
+  %4005 = add i64 %3995, %3989
+  %4006 = inttoptr i64 %4005 to ptr
+  %4007 = load <4 x i64>, ptr %4006, align 8
+  %4008 = add i64 %3999, %3989
+  %4009 = inttoptr i64 %4008 to ptr
+  %4010 = load <4 x i64>, ptr %4009, align 8
+  %4011 = icmp ne <4 x i64> %3993, %4004
+  %4012 = icmp ne <4 x i64> %3998, %4007
+  %4013 = or <4 x i1> %4011, %4012
+  %4014 = icmp ne <4 x i64> %4002, %4010
+  %4015 = or <4 x i1> %4013, %4014
+  %4016 = bitcast <4 x i1> %4015 to i4
+  %4017 = icmp ne i4 %4016, 0
+  %4018 = zext i1 %4017 to i64
+  %4019 = or i64 %3986, %4018
+  br label %4045
+4020:
+  %4021 = and i64 %3947, 2
+  %4022 = icmp eq i64 %4021, 0
+  br i1 %4022, label %4030, label %4023
+4023:
+  %4024 = inttoptr i64 %3946 to ptr
+  %4025 = load <2 x i64>, ptr %4024, align 8
+  %4026 = load <2 x i64>, ptr %3882, align 8
+  %4027 = icmp ne <2 x i64> %4025, %4026
+  %4028 = bitcast <2 x i1> %4027 to i2
+  %4029 = zext i2 %4028 to i64
+  br label %4030
+4030:
+  %4031 = phi i64 [ 16, %4023 ], [ 0, %4020 ]
+  %4032 = phi i64 [ %4029, %4023 ], [ 0, %4020 ]
+  %4033 = and i64 %3947, 1
+  %4034 = icmp eq i64 %4033, 0
+  br i1 %4034, label %4045, label %4035
+4035:
+  %4036 = add i64 %4031, %3946
+  %4037 = inttoptr i64 %4036 to ptr
+  %4038 = load i64, ptr %4037, align 8
+  %4039 = add i64 %4031, %3879
+  %4040 = inttoptr i64 %4039 to ptr
+  %4041 = load i64, ptr %4040, align 8
+  %4042 = icmp ne i64 %4038, %4041
+  %4043 = zext i1 %4042 to i64
+  %4044 = or i64 %4032, %4043
+  br label %4045
+4045:
+  %4046 = phi i64 [ %4019, %3985 ], [ %4044, %4035 ], [ %4032, %4030 ]
+  %4047 = icmp eq i64 %4046, 0
+  br i1 %4047, label %4255, label %4231
+4048:
+  %4049 = load i64, ptr %57, align 8
+  %4050 = add nsw i64 %4049, 1
+  store i64 %4050, ptr %57, align 8
+  %4051 = load i64, ptr %56, align 8
+  %4052 = load i64, ptr %41, align 8
+  %4053 = inttoptr i64 %4051 to ptr
+  %4054 = load i64, ptr %4053, align 8
+  %4055 = ashr i64 %3940, %4054
+  %4056 = shl nsw i64 %4055, 3
+  %4057 = add i64 %4051, 16
+  %4058 = add i64 %4057, %4056
+  %4059 = inttoptr i64 %4058 to ptr
+  %4060 = load i64, ptr %4059, align 8
+  %4061 = add i64 %4060, 8
+  %4062 = inttoptr i64 %4061 to ptr
+  %4063 = load i64, ptr %4062, align 8
+  %4064 = add nsw i64 %4063, %4060
+  %4065 = shl nsw i64 -1, %4054
+  %4066 = xor i64 %4065, -1
+  %4067 = and i64 %3940, %4066
+  %4068 = inttoptr i64 %4060 to ptr
+  %4069 = load i64, ptr %4068, align 8
+  %4070 = mul nsw i64 %4069, %4067
+  %4071 = add nsw i64 %4064, %4070
+  %4072 = icmp slt i64 %4052, 1
+  br i1 %4072, label %4255, label %4073
+4073:
+  %4074 = add i64 %4060, 16
+  br label %4075
+4075:
+  %4076 = phi i64 [ 0, %4073 ], [ %4106, %4075 ]
+  %4077 = phi i64 [ 0, %4073 ], [ %4078, %4075 ]
+  %4078 = add nuw nsw i64 %4077, 1
+  %4079 = shl i64 %4077, 3
+  %4080 = add i64 %4074, %4079
+  %4081 = inttoptr i64 %4080 to ptr
+  %4082 = load i64, ptr %4081, align 8
+  %4083 = and i64 %4082, 15
+  %4084 = lshr i64 %4082, 4
+  %4085 = shl nsw i64 -1, %4083
+  %4086 = xor i64 %4085, -1
+  %4087 = ashr i64 %4082, 29
+  %4088 = and i64 %4087, -8
+  %4089 = add nsw i64 %4088, %4060
+  %4090 = lshr i64 %4082, 7
+  %4091 = and i64 %4090, 33554431
+  %4092 = add nsw i64 %4071, %4091
+  %4093 = inttoptr i64 %4092 to ptr
+  %4094 = load i64, ptr %4093, align 1
+  %4095 = and i64 %4084, 7
+  %4096 = ashr i64 %4094, %4095
+  %4097 = and i64 %4096, %4086
+  %4098 = shl nuw nsw i64 %4097, 3
+  %4099 = add i64 %4089, %4098
+  %4100 = inttoptr i64 %4099 to ptr
+  %4101 = load i64, ptr %4100, align 8
+  %4102 = add i64 %4079, %3879
+  %4103 = inttoptr i64 %4102 to ptr
+  %4104 = load i64, ptr %4103, align 8
+  %4105 = xor i64 %4104, %4101
+  %4106 = or i64 %4105, %4076
+  %4107 = icmp eq i64 %4078, %4052
+  br i1 %4107, label %4108, label %4075
+4108:
+  %4109 = icmp eq i64 %4106, 0
+  br i1 %4109, label %4255, label %4231
+4110:
+  %4111 = add nsw i64 %3937, 8
+  %4112 = load i64, ptr %41, align 8
+  %4113 = icmp sgt i64 %4112, 3
+  br i1 %4113, label %4114, label %4185
+4114:
+  %4115 = tail call i64 @llvm.usub.sat.i64(i64 %4112, i64 12)
+  %4116 = icmp samesign ult i64 %4112, 13
+  br i1 %4116, label %4150, label %4117
+4117:
+  %4118 = phi i64 [ %4147, %4117 ], [ 0, %4114 ]
+  %4119 = phi i64 [ %4148, %4117 ], [ 0, %4114 ]
+  %4120 = shl nsw i64 %4119, 3
+  %4121 = add nsw i64 %4120, %4111
+  %4122 = add nsw i64 %4120, %3879
+  %4123 = inttoptr i64 %4121 to ptr
+  %4124 = load <4 x i64>, ptr %4123, align 8
+  %4125 = add i64 %4121, 32
+  %4126 = inttoptr i64 %4125 to ptr
   %4127 = load <4 x i64>, ptr %4126, align 8
-  %4128 = add i64 %4117, 32
+  %4128 = add i64 %4121, 64
   %4129 = inttoptr i64 %4128 to ptr
   %4130 = load <4 x i64>, ptr %4129, align 8
-  %4131 = add i64 %4117, 64
-  %4132 = inttoptr i64 %4131 to ptr
-  %4133 = load <4 x i64>, ptr %4132, align 8
-  %4134 = icmp ne <4 x i64> %4119, %4127
-  %4135 = icmp ne <4 x i64> %4122, %4130
-  %4136 = or <4 x i1> %4134, %4135
-  %4137 = icmp ne <4 x i64> %4125, %4133
-  %4138 = or <4 x i1> %4136, %4137
-  %4139 = bitcast <4 x i1> %4138 to i4
-  %4140 = icmp ne i4 %4139, 0
-  %4141 = zext i1 %4140 to i64
-  %4142 = or i64 %4113, %4141
-  %4143 = add nuw nsw i64 %4114, 12
-  %4144 = icmp slt i64 %4143, %4110
-  br i1 %4144, label %4112, label %4145
-4145:
-  %4146 = phi i64 [ 0, %4109 ], [ %4142, %4112 ]
-  %4147 = shl nsw i64 %4110, 3
-  %4148 = add nsw i64 %4147, %4106
-  %4149 = add nsw i64 %4147, %3875
-  %4150 = sub nsw i64 %4107, %4110
-  %4151 = add nsw i64 %4150, -4
-  %4152 = inttoptr i64 %4148 to ptr
-  %4153 = load <4 x i64>, ptr %4152, align 8
-  %4154 = shl i64 %4151, 2
-  %4155 = and i64 %4154, -8
-  %4156 = add i64 %4155, %4148
-  %4157 = inttoptr i64 %4156 to ptr
+  %4131 = inttoptr i64 %4122 to ptr
+  %4132 = load <4 x i64>, ptr %4131, align 8
+  %4133 = add i64 %4122, 32
+  %4134 = inttoptr i64 %4133 to ptr
+  %4135 = load <4 x i64>, ptr %4134, align 8
+  %4136 = add i64 %4122, 64
+  %4137 = inttoptr i64 %4136 to ptr
+  %4138 = load <4 x i64>, ptr %4137, align 8
+  %4139 = icmp ne <4 x i64> %4124, %4132
+  %4140 = icmp ne <4 x i64> %4127, %4135
+  %4141 = or <4 x i1> %4139, %4140
+  %4142 = icmp ne <4 x i64> %4130, %4138
+  %4143 = or <4 x i1> %4141, %4142
+  %4144 = bitcast <4 x i1> %4143 to i4
+  %4145 = icmp ne i4 %4144, 0
+  %4146 = zext i1 %4145 to i64
+  %4147 = or i64 %4118, %4146
+  %4148 = add nuw nsw i64 %4119, 12
+  %4149 = icmp slt i64 %4148, %4115
+  br i1 %4149, label %4117, label %4150
+4150:
+  %4151 = phi i64 [ 0, %4114 ], [ %4147, %4117 ]
+  %4152 = shl nsw i64 %4115, 3
+  %4153 = add nsw i64 %4152, %4111
+  %4154 = add nsw i64 %4152, %3879
+  %4155 = sub nsw i64 %4112, %4115
+  %4156 = add nsw i64 %4155, -4
+  %4157 = inttoptr i64 %4153 to ptr
   %4158 = load <4 x i64>, ptr %4157, align 8
-  %4159 = shl i64 %4151, 3
-  %4160 = add i64 %4159, %4148
-  %4161 = inttoptr i64 %4160 to ptr
-  %4162 = load <4 x i64>, ptr %4161, align 8
-  %4163 = inttoptr i64 %4149 to ptr
-  %4164 = load <4 x i64>, ptr %4163, align 8
-  %4165 = add i64 %4155, %4149
+  %4159 = shl i64 %4156, 2
+  %4160 = and i64 %4159, -8
+  %4161 = add i64 %4160, %4153
+  %4162 = inttoptr i64 %4161 to ptr
+  %4163 = load <4 x i64>, ptr %4162, align 8
+  %4164 = shl i64 %4156, 3
+  %4165 = add i64 %4164, %4153
   %4166 = inttoptr i64 %4165 to ptr
   %4167 = load <4 x i64>, ptr %4166, align 8
-  %4168 = add i64 %4159, %4149
-  %4169 = inttoptr i64 %4168 to ptr
-  %4170 = load <4 x i64>, ptr %4169, align 8
-  %4171 = icmp ne <4 x i64> %4153, %4164
-  %4172 = icmp ne <4 x i64> %4158, %4167
-  %4173 = or <4 x i1> %4171, %4172
-  %4174 = icmp ne <4 x i64> %4162, %4170
-  %4175 = or <4 x i1> %4173, %4174
-  %4176 = bitcast <4 x i1> %4175 to i4
-  %4177 = icmp ne i4 %4176, 0
-  %4178 = zext i1 %4177 to i64
-  %4179 = or i64 %4146, %4178
-  br label %4205
-4180:
-  %4181 = and i64 %4107, 2
-  %4182 = icmp eq i64 %4181, 0
-  br i1 %4182, label %4190, label %4183
-4183:
-  %4184 = inttoptr i64 %4106 to ptr
-  %4185 = load <2 x i64>, ptr %4184, align 8
-  %4186 = load <2 x i64>, ptr %3878, align 8
-  %4187 = icmp ne <2 x i64> %4185, %4186
-  %4188 = bitcast <2 x i1> %4187 to i2
-  %4189 = zext i2 %4188 to i64
-  br label %4190
-4190:
-  %4191 = phi i64 [ 16, %4183 ], [ 0, %4180 ]
-  %4192 = phi i64 [ %4189, %4183 ], [ 0, %4180 ]
-  %4193 = and i64 %4107, 1
-  %4194 = icmp eq i64 %4193, 0
-  br i1 %4194, label %4205, label %4195
+  %4168 = inttoptr i64 %4154 to ptr
+  %4169 = load <4 x i64>, ptr %4168, align 8
+  %4170 = add i64 %4160, %4154
+  %4171 = inttoptr i64 %4170 to ptr
+  %4172 = load <4 x i64>, ptr %4171, align 8
+  %4173 = add i64 %4164, %4154
+  %4174 = inttoptr i64 %4173 to ptr
+  %4175 = load <4 x i64>, ptr %4174, align 8
+  %4176 = icmp ne <4 x i64> %4158, %4169
+  %4177 = icmp ne <4 x i64> %4163, %4172
+  %4178 = or <4 x i1> %4176, %4177
+  %4179 = icmp ne <4 x i64> %4167, %4175
+  %4180 = or <4 x i1> %4178, %4179
+  %4181 = bitcast <4 x i1> %4180 to i4
+  %4182 = icmp ne i4 %4181, 0
+  %4183 = zext i1 %4182 to i64
+  %4184 = or i64 %4151, %4183
+  br label %4210
+4185:
+  %4186 = and i64 %4112, 2
+  %4187 = icmp eq i64 %4186, 0
+  br i1 %4187, label %4195, label %4188
+4188:
+  %4189 = inttoptr i64 %4111 to ptr
+  %4190 = load <2 x i64>, ptr %4189, align 8
+  %4191 = load <2 x i64>, ptr %3882, align 8
+  %4192 = icmp ne <2 x i64> %4190, %4191
+  %4193 = bitcast <2 x i1> %4192 to i2
+  %4194 = zext i2 %4193 to i64
+  br label %4195
 4195:
-  %4196 = add i64 %4191, %4106
-  %4197 = inttoptr i64 %4196 to ptr
-  %4198 = load i64, ptr %4197, align 8
-  %4199 = add i64 %4191, %3875
-  %4200 = inttoptr i64 %4199 to ptr
-  %4201 = load i64, ptr %4200, align 8
-  %4202 = icmp ne i64 %4198, %4201
-  %4203 = zext i1 %4202 to i64
-  %4204 = or i64 %4192, %4203
-  br label %4205
-4205:
-  %4206 = phi i64 [ %4179, %4145 ], [ %4204, %4195 ], [ %4192, %4190 ]
-  %4207 = icmp eq i64 %4206, 0
-  br i1 %4207, label %4208, label %4226
-4208:
-  %4209 = inttoptr i64 %3933 to ptr
-  %4210 = load i32, ptr %4209, align 4
-  %4211 = load i32, ptr %3872, align 4
-  %4212 = icmp ugt i32 %4210, %4211
-  br i1 %4212, label %4213, label %4250
+  %4196 = phi i64 [ 16, %4188 ], [ 0, %4185 ]
+  %4197 = phi i64 [ %4194, %4188 ], [ 0, %4185 ]
+  %4198 = and i64 %4112, 1
+  %4199 = icmp eq i64 %4198, 0
+  br i1 %4199, label %4210, label %4200
+4200:
+  %4201 = add i64 %4196, %4111
+  %4202 = inttoptr i64 %4201 to ptr
+  %4203 = load i64, ptr %4202, align 8
+  %4204 = add i64 %4196, %3879
+  %4205 = inttoptr i64 %4204 to ptr
+  %4206 = load i64, ptr %4205, align 8
+  %4207 = icmp ne i64 %4203, %4206
+  %4208 = zext i1 %4207 to i64
+  %4209 = or i64 %4197, %4208
+  br label %4210
+4210:
+  %4211 = phi i64 [ %4184, %4150 ], [ %4209, %4200 ], [ %4197, %4195 ]
+  %4212 = icmp eq i64 %4211, 0
+  br i1 %4212, label %4213, label %4231
 4213:
-  %4214 = cmpxchg ptr %3897, i64 %3899, i64 %3885 acq_rel acquire, align 8
-  %4215 = extractvalue { i64, i1 } %4214, 1
-  br i1 %4215, label %4217, label %4216
-4216:
-  br label %3898
-4217:
-  store i32 -1, ptr %4209, align 4
-  %4218 = load i64, ptr %61, align 8
-  %4219 = load i64, ptr %59, align 8
-  %4220 = lshr i64 %3931, %4219
-  %4221 = shl nuw nsw i64 %4220, 6
-  %4222 = add i64 %4218, 16
-  %4223 = add i64 %4222, %4221
-  %4224 = inttoptr i64 %4223 to ptr
-  %4225 = atomicrmw add ptr %4224, i64 1 acq_rel, align 8
-  br label %4235
-4226:
-  %4227 = load i64, ptr %47, align 8
-  %4228 = add nsw i64 %3896, 8
-  %4229 = sub i64 %4228, %4227
-  %4230 = load i64, ptr %48, align 8
-  %4231 = shl i64 64, %4230
-  %4232 = add nsw i64 %4231, -1
-  %4233 = and i64 %4232, %4229
-  %4234 = add nsw i64 %4233, %4227
-  br label %3895
-4235:
-  %4236 = add nsw i64 %3850, 1
-  %4237 = and i64 %4236, %4261
-  %4238 = icmp eq i64 %4237, 0
-  br i1 %4238, label %4239, label %4250
-4239:
-  %4240 = load i64, ptr %61, align 8
-  %4241 = load i64, ptr %59, align 8
-  %4242 = ashr i64 %3850, %4241
-  %4243 = shl nsw i64 %4242, 6
-  %4244 = add i64 %4240, 8
-  %4245 = add i64 %4244, %4243
-  %4246 = inttoptr i64 %4245 to ptr
-  store i64 %2198, ptr %4246, align 8
-  br label %4250
-4247:
-  %4248 = phi i64 [ %2825, %4253 ], [ %2825, %3806 ], [ %3808, %3807 ]
-  %4249 = icmp sgt i64 %4248, -1
-  br i1 %4249, label %4311, label %4322
-4250:
-  %4251 = phi i64 [ -1, %4239 ], [ %4236, %4235 ], [ %3850, %4041 ], [ %3850, %4044 ], [ %3850, %4103 ], [ %3850, %4208 ]
-  %4252 = icmp eq i64 %3828, 0
-  br i1 %4252, label %3807, label %3822
-4253:
-  %4254 = urem i64 %2826, 60
-  %4255 = icmp ne i64 %4254, 0
-  %4256 = udiv i64 %2826, 60
-  %4257 = zext i1 %4255 to i64
-  %4258 = add nuw nsw i64 %4256, %4257
-  %4259 = icmp eq i64 %4258, 0
-  br i1 %4259, label %4247, label %4260
-4260:
-  %4261 = add nsw i64 %2198, -1
-  br label %3810
-4262:
-  %4263 = phi i64 [ %4309, %4262 ], [ 0, %3810 ]
-  %4264 = phi i64 [ %4266, %4262 ], [ %3818, %3810 ]
-  %4265 = phi i64 [ %4267, %4262 ], [ %3813, %3810 ]
-  %4266 = add nsw i64 %4264, -1
-  %4267 = add i64 %4265, 1
-  %4268 = shl i64 %4265, 3
-  %4269 = add i64 %4268, %2195
-  %4270 = inttoptr i64 %4269 to ptr
-  %4271 = load i64, ptr %4270, align 8
-  %4272 = and i64 %4271, -2
-  %4273 = shl i64 %4265, 2
-  %4274 = add i64 %4273, %2194
+  %4214 = inttoptr i64 %3937 to ptr
+  %4215 = load i32, ptr %4214, align 4
+  %4216 = load i32, ptr %3876, align 4
+  %4217 = icmp ugt i32 %4215, %4216
+  br i1 %4217, label %4218, label %4255
+4218:
+  %4219 = cmpxchg ptr %3901, i64 %3903, i64 %3889 acq_rel acquire, align 8
+  %4220 = extractvalue { i64, i1 } %4219, 1
+  br i1 %4220, label %4222, label %4221
+4221:
+  br label %3902
+4222:
+  store i32 -1, ptr %4214, align 4
+  %4223 = load i64, ptr %61, align 8
+  %4224 = load i64, ptr %59, align 8
+  %4225 = lshr i64 %3935, %4224
+  %4226 = shl nuw nsw i64 %4225, 6
+  %4227 = add i64 %4223, 16
+  %4228 = add i64 %4227, %4226
+  %4229 = inttoptr i64 %4228 to ptr
+  %4230 = atomicrmw add ptr %4229, i64 1 acq_rel, align 8
+  br label %4240
+4231:
+  %4232 = load i64, ptr %47, align 8
+  %4233 = add nsw i64 %3900, 8
+  %4234 = sub i64 %4233, %4232
+  %4235 = load i64, ptr %48, align 8
+  %4236 = shl i64 64, %4235
+  %4237 = add nsw i64 %4236, -1
+  %4238 = and i64 %4237, %4234
+  %4239 = add nsw i64 %4238, %4232
+  br label %3899
+4240:
+  %4241 = add nsw i64 %3854, 1
+  %4242 = and i64 %4241, %4266
+  %4243 = icmp eq i64 %4242, 0
+  br i1 %4243, label %4244, label %4255
+4244:
+  %4245 = load i64, ptr %61, align 8
+  %4246 = load i64, ptr %59, align 8
+  %4247 = ashr i64 %3854, %4246
+  %4248 = shl nsw i64 %4247, 6
+  %4249 = add i64 %4245, 8
+  %4250 = add i64 %4249, %4248
+  %4251 = inttoptr i64 %4250 to ptr
+  store i64 %2199, ptr %4251, align 8
+  br label %4255
+4252:
+  %4253 = phi i64 [ %2827, %4258 ], [ %2827, %3810 ], [ %3812, %3811 ]
+  %4254 = icmp sgt i64 %4253, -1
+  br i1 %4254, label %4316, label %4327
+4255:
+  %4256 = phi i64 [ -1, %4244 ], [ %4241, %4240 ], [ %3854, %4045 ], [ %3854, %4048 ], [ %3854, %4108 ], [ %3854, %4213 ]
+  %4257 = icmp eq i64 %3832, 0
+  br i1 %4257, label %3811, label %3826
+4258:
+  %4259 = urem i64 %2828, 60
+  %4260 = icmp ne i64 %4259, 0
+  %4261 = udiv i64 %2828, 60
+  %4262 = zext i1 %4260 to i64
+  %4263 = add nuw nsw i64 %4261, %4262
+  %4264 = icmp eq i64 %4263, 0
+  br i1 %4264, label %4252, label %4265
+4265:
+  %4266 = add nsw i64 %2199, -1
+  br label %3814
+4267:
+  %4268 = phi i64 [ %4314, %4267 ], [ 0, %3814 ]
+  %4269 = phi i64 [ %4271, %4267 ], [ %3822, %3814 ]
+  %4270 = phi i64 [ %4272, %4267 ], [ %3817, %3814 ]
+  %4271 = add nsw i64 %4269, -1
+  %4272 = add i64 %4270, 1
+  %4273 = shl i64 %4270, 3
+  %4274 = add i64 %4273, %2196
   %4275 = inttoptr i64 %4274 to ptr
-  %4276 = load i32, ptr %4275, align 4
-  %4277 = shl i64 %4271, 3
-  %4278 = and i64 %4277, 8
-  %4279 = sub nsw i64 %4272, %4278
+  %4276 = load i64, ptr %4275, align 8
+  %4277 = and i64 %4276, -2
+  %4278 = shl i64 %4270, 2
+  %4279 = add i64 %4278, %2195
   %4280 = inttoptr i64 %4279 to ptr
   %4281 = load i32, ptr %4280, align 4
-  %4282 = icmp ult i32 %4276, %4281
-  %4283 = and i64 %4271, 1
-  %4284 = select i1 %4282, i64 %4283, i64 0
-  %4285 = icmp eq i64 %4272, %2192
-  %4286 = mul nsw i64 %4265, 24
-  %4287 = add nsw i64 %4286, %2193
-  %4288 = inttoptr i64 %4272 to ptr
-  %4289 = load <2 x i64>, ptr %4288, align 8
-  %4290 = inttoptr i64 %4287 to ptr
-  %4291 = load <2 x i64>, ptr %4290, align 8
-  %4292 = icmp ne <2 x i64> %4289, %4291
-  %4293 = bitcast <2 x i1> %4292 to i2
-  %4294 = add i64 %4272, 16
-  %4295 = inttoptr i64 %4294 to ptr
-  %4296 = load i64, ptr %4295, align 8
-  %4297 = add i64 %4287, 16
-  %4298 = inttoptr i64 %4297 to ptr
-  %4299 = load i64, ptr %4298, align 8
-  %4300 = icmp ne i64 %4296, %4299
-  %4301 = zext i1 %4300 to i2
-  %4302 = or i2 %4301, %4293
-  %4303 = icmp ne i2 %4302, 0
-  %4304 = or i1 %4285, %4303
-  %4305 = zext i1 %4304 to i64
-  %4306 = or i64 %4284, %4305
-  %4307 = sub nsw i64 %4265, %3813
-  %4308 = shl nuw i64 %4306, %4307
-  %4309 = or i64 %4308, %4263
-  %4310 = icmp samesign ugt i64 %4264, 1
-  br i1 %4310, label %4262, label %3820
-4311:
-  %4312 = phi i64 [ %3752, %3751 ], [ %3264, %3263 ], [ %2764, %2763 ], [ %4248, %4247 ]
-  %4313 = load i64, ptr %61, align 8
-  %4314 = load i64, ptr %59, align 8
-  %4315 = lshr i64 %4312, %4314
-  %4316 = shl nsw i64 %4315, 6
-  %4317 = add nsw i64 %2198, -1
-  %4318 = and i64 %4312, %4317
-  %4319 = add i64 %4313, 8
-  %4320 = add i64 %4319, %4316
-  %4321 = inttoptr i64 %4320 to ptr
-  store i64 %4318, ptr %4321, align 8
-  br label %4322
-4322:
-  %4323 = phi i64 [ %3752, %3751 ], [ %2764, %2763 ], [ %3264, %3263 ], [ %4248, %4247 ], [ %4312, %4311 ]
-  store i64 %4323, ptr %18, align 8
-  %4324 = load i64, ptr %42, align 8
-  %4325 = icmp eq i64 %4324, 0
-  br i1 %4325, label %4559, label %4326
-4326:
-  %4327 = load i64, ptr %55, align 8
-  %4328 = load i64, ptr %6, align 8
-  %4329 = load i64, ptr %40, align 8
-  %4330 = inttoptr i64 %4324 to ptr
-  %4331 = load i64, ptr %4330, align 8
-  %4332 = add i64 %4324, 128
-  %4333 = inttoptr i64 %4332 to ptr
-  %4334 = atomicrmw add ptr %4333, i64 %4329 acq_rel, align 8
-  %4335 = add nsw i64 %4334, %4329
-  %4336 = sub nsw i64 %4328, %4331
-  %4337 = tail call i64 @llvm.smax.i64(i64 %4336, i64 %4335)
-  %4338 = add i64 %4324, 8
-  %4339 = inttoptr i64 %4338 to ptr
-  %4340 = load i64, ptr %4339, align 8
-  %4341 = icmp sgt i64 %4337, %4340
-  br i1 %4341, label %4559, label %4342
-4342:
-  %4343 = sub i64 %4328, %103
-  %4344 = icmp slt i64 %4343, 1
-  br i1 %4344, label %4534, label %4345
-4345:
-  %4346 = add i64 %4327, 8
-  %4347 = add i64 %4324, 16
-  %4348 = inttoptr i64 %4347 to ptr
-  %4349 = add i64 %4324, 24
-  %4350 = inttoptr i64 %4349 to ptr
-  %4351 = add i64 %4324, 32
-  %4352 = inttoptr i64 %4351 to ptr
-  br label %4538
-4353:
-  %4354 = phi i64 [ %4557, %4546 ], [ %4539, %4538 ]
-  %4355 = phi i64 [ %4556, %4546 ], [ %4540, %4538 ]
-  %4356 = load i64, ptr %28, align 8
-  %4357 = shl i64 %4354, 2
-  %4358 = add i64 %4356, %4357
-  %4359 = inttoptr i64 %4358 to ptr
-  %4360 = load i32, ptr %4359, align 4
-  %4361 = zext i32 %4360 to i64
-  %4362 = icmp eq i64 %4542, %4361
-  br i1 %4362, label %4363, label %4519
-4363:
-  %4364 = load i64, ptr %27, align 8
-  %4365 = load i64, ptr %1, align 8
-  %4366 = shl i64 %4354, 3
-  %4367 = mul i64 %4365, %4366
-  %4368 = add nsw i64 %4367, %4364
-  %4369 = load i64, ptr %44, align 8
-  %4370 = add i64 %4369, %4366
-  %4371 = inttoptr i64 %4370 to ptr
-  %4372 = load i64, ptr %4371, align 8
-  %4373 = load i64, ptr %51, align 8
-  %4374 = add i64 %4373, %4366
-  %4375 = inttoptr i64 %4374 to ptr
-  %4376 = load i64, ptr %4375, align 8
-  %4377 = inttoptr i64 %4376 to ptr
-  %4378 = load atomic i64, ptr %4377 acquire, align 8
-  %4379 = and i64 %4378, 4294967295
-  %4380 = icmp eq i64 %4379, 0
-  br i1 %4380, label %4546, label %4381
-4381:
-  %4382 = inttoptr i64 %4368 to ptr
-  br label %4383
-4383:
-  %4384 = phi i64 [ %4379, %4381 ], [ %4418, %4407 ]
-  %4385 = phi i64 [ %4378, %4381 ], [ %4417, %4407 ]
-  %4386 = phi i64 [ %4376, %4381 ], [ %4415, %4407 ]
-  %4387 = xor i64 %4385, %4372
-  %4388 = icmp ult i64 %4387, 4294967296
-  br i1 %4388, label %4389, label %4407
-4389:
-  %4390 = load i64, ptr %1, align 8
-  %4391 = shl nsw i64 %4390, 3
-  %4392 = icmp samesign ult i64 %4384, 4026531841
-  br i1 %4392, label %4393, label %4398
-4393:
-  %4394 = load i64, ptr %29, align 8
-  %4395 = add nsw i64 %4384, -1
-  %4396 = mul nsw i64 %4391, %4395
-  %4397 = add nsw i64 %4394, %4396
-  br label %4403
-4398:
-  %4399 = add nsw i64 %4384, -4026531841
-  %4400 = add nsw i64 %4391, 8
-  %4401 = mul nsw i64 %4400, %4399
-  %4402 = add i64 %4346, %4401
-  br label %4403
+  %4282 = shl i64 %4276, 3
+  %4283 = and i64 %4282, 8
+  %4284 = sub nsw i64 %4277, %4283
+  %4285 = inttoptr i64 %4284 to ptr
+  %4286 = load i32, ptr %4285, align 4
+  %4287 = icmp ult i32 %4281, %4286
+  %4288 = and i64 %4276, 1
+  %4289 = select i1 %4287, i64 %4288, i64 0
+  %4290 = icmp eq i64 %4277, %2193
+  %4291 = mul nsw i64 %4270, 24
+  %4292 = add nsw i64 %4291, %2194
+  %4293 = inttoptr i64 %4277 to ptr
+  %4294 = load <2 x i64>, ptr %4293, align 8
+  %4295 = inttoptr i64 %4292 to ptr
+  %4296 = load <2 x i64>, ptr %4295, align 8
+  %4297 = icmp ne <2 x i64> %4294, %4296
+  %4298 = bitcast <2 x i1> %4297 to i2
+  %4299 = add i64 %4277, 16
+  %4300 = inttoptr i64 %4299 to ptr
+  %4301 = load i64, ptr %4300, align 8
+  %4302 = add i64 %4292, 16
+  %4303 = inttoptr i64 %4302 to ptr
+  %4304 = load i64, ptr %4303, align 8
+  %4305 = icmp ne i64 %4301, %4304
+  %4306 = zext i1 %4305 to i2
+  %4307 = or i2 %4306, %4298
+  %4308 = icmp ne i2 %4307, 0
+  %4309 = or i1 %4290, %4308
+  %4310 = zext i1 %4309 to i64
+  %4311 = or i64 %4289, %4310
+  %4312 = sub nsw i64 %4270, %3817
+  %4313 = shl nuw i64 %4311, %4312
+  %4314 = or i64 %4313, %4268
+  %4315 = icmp samesign ugt i64 %4269, 1
+  br i1 %4315, label %4267, label %3824
+4316:
+  %4317 = phi i64 [ %3756, %3755 ], [ %3267, %3266 ], [ %2766, %2765 ], [ %4253, %4252 ]
+  %4318 = load i64, ptr %61, align 8
+  %4319 = load i64, ptr %59, align 8
+  %4320 = lshr i64 %4317, %4319
+  %4321 = shl nsw i64 %4320, 6
+  %4322 = add nsw i64 %2199, -1
+  %4323 = and i64 %4317, %4322
+  %4324 = add i64 %4318, 8
+  %4325 = add i64 %4324, %4321
+  %4326 = inttoptr i64 %4325 to ptr
+  store i64 %4323, ptr %4326, align 8
+  br label %4327
+4327:
+  %4328 = phi i64 [ %3756, %3755 ], [ %2766, %2765 ], [ %3267, %3266 ], [ %4253, %4252 ], [ %4317, %4316 ]
+  store i64 %4328, ptr %18, align 8
+  %4329 = load i64, ptr %42, align 8
+  %4330 = icmp eq i64 %4329, 0
+  br i1 %4330, label %4756, label %4331
+4331:
+  %4332 = load i64, ptr %55, align 8
+  %4333 = load i64, ptr %6, align 8
+  %4334 = load i64, ptr %40, align 8
+  %4335 = inttoptr i64 %4329 to ptr
+  %4336 = load i64, ptr %4335, align 8
+  %4337 = add i64 %4329, 128
+  %4338 = inttoptr i64 %4337 to ptr
+  %4339 = atomicrmw add ptr %4338, i64 %4334 acq_rel, align 8
+  %4340 = add nsw i64 %4339, %4334
+  %4341 = sub nsw i64 %4333, %4336
+  %4342 = tail call i64 @llvm.smax.i64(i64 %4341, i64 %4340)
+  %4343 = add i64 %4329, 8
+  %4344 = inttoptr i64 %4343 to ptr
+  %4345 = load i64, ptr %4344, align 8
+  %4346 = icmp sgt i64 %4342, %4345
+  br i1 %4346, label %4756, label %4347
+4347:
+  %4348 = sub i64 %4333, %103
+  %4349 = icmp slt i64 %4348, 1
+  br i1 %4349, label %4736, label %4350
+4350:
+  %4351 = add i64 %4332, 8
+  %4352 = add i64 %4329, 16
+  %4353 = inttoptr i64 %4352 to ptr
+  %4354 = add i64 %4329, 24
+  %4355 = inttoptr i64 %4354 to ptr
+  %4356 = add i64 %4329, 32
+  %4357 = inttoptr i64 %4356 to ptr
+  br label %4740
+4358:
+  %4359 = phi i64 [ %4719, %4716 ], [ %4741, %4740 ]
+  %4360 = phi i64 [ %4718, %4716 ], [ %4742, %4740 ]
+  %4361 = load i64, ptr %28, align 8
+  %4362 = shl i64 %4359, 2
+  %4363 = add i64 %4361, %4362
+  %4364 = inttoptr i64 %4363 to ptr
+  %4365 = load i32, ptr %4364, align 4
+  %4366 = zext i32 %4365 to i64
+  %4367 = icmp eq i64 %4744, %4366
+  br i1 %4367, label %4368, label %4721
+4368:
+  %4369 = load i64, ptr %27, align 8
+  %4370 = load i64, ptr %1, align 8
+  %4371 = shl i64 %4359, 3
+  %4372 = mul i64 %4370, %4371
+  %4373 = add nsw i64 %4372, %4369
+  %4374 = load i64, ptr %44, align 8
+  %4375 = add i64 %4374, %4371
+  %4376 = inttoptr i64 %4375 to ptr
+  %4377 = load i64, ptr %4376, align 8
+  %4378 = load i64, ptr %51, align 8
+  %4379 = add i64 %4378, %4371
+  %4380 = inttoptr i64 %4379 to ptr
+  %4381 = load i64, ptr %4380, align 8
+  %4382 = load i64, ptr %45, align 8
+  %4383 = add i64 %4382, %4371
+  %4384 = inttoptr i64 %4383 to ptr
+  %4385 = load i64, ptr %4384, align 8
+  %4386 = icmp eq i64 %4385, %4373
+  %4387 = inttoptr i64 %4381 to ptr
+  br i1 %4386, label %4394, label %4388
+4388:
+  %4389 = load atomic i64, ptr %4387 acquire, align 8
+  %4390 = and i64 %4389, 4294967295
+  %4391 = icmp eq i64 %4390, 0
+  br i1 %4391, label %4748, label %4392
+4392:
+  %4393 = inttoptr i64 %4373 to ptr
+  br label %4397
+4394:
+  %4395 = load i32, ptr %4387, align 4
+  %4396 = zext i32 %4395 to i64
+  br label %4748
+4397:
+  %4398 = phi i64 [ %4390, %4392 ], [ %4496, %4485 ]
+  %4399 = phi i64 [ %4389, %4392 ], [ %4495, %4485 ]
+  %4400 = phi i64 [ %4381, %4392 ], [ %4493, %4485 ]
+  %4401 = xor i64 %4399, %4377
+  %4402 = icmp ult i64 %4401, 4294967296
+  br i1 %4402, label %4403, label %4485
 4403:
-  %4404 = phi i64 [ %4397, %4393 ], [ %4402, %4398 ]
-  %4405 = load i64, ptr %41, align 8
-  %4406 = icmp sgt i64 %4405, 3
-  br i1 %4406, label %4420, label %4491
-4407:
-  %4408 = load i64, ptr %47, align 8
-  %4409 = add nsw i64 %4386, 8
-  %4410 = sub i64 %4409, %4408
-  %4411 = load i64, ptr %48, align 8
-  %4412 = shl i64 64, %4411
-  %4413 = add nsw i64 %4412, -1
-  %4414 = and i64 %4413, %4410
-  %4415 = add nsw i64 %4414, %4408
+  %4404 = load i64, ptr %52, align 8
+  %4405 = icmp sgt i64 %4398, %4404
+  br i1 %4405, label %4467, label %4406
+4406:
+  %4407 = load i64, ptr %56, align 8
+  %4408 = add nsw i64 %4398, -1
+  %4409 = load i64, ptr %41, align 8
+  %4410 = inttoptr i64 %4407 to ptr
+  %4411 = load i64, ptr %4410, align 8
+  %4412 = lshr i64 %4408, %4411
+  %4413 = shl nuw nsw i64 %4412, 3
+  %4414 = add i64 %4407, 16
+  %4415 = add i64 %4414, %4413
   %4416 = inttoptr i64 %4415 to ptr
-  %4417 = load atomic i64, ptr %4416 acquire, align 8
-  %4418 = and i64 %4417, 4294967295
-  %4419 = icmp eq i64 %4418, 0
-  br i1 %4419, label %4546, label %4383
-4420:
-  %4421 = tail call i64 @llvm.usub.sat.i64(i64 %4405, i64 12)
-  %4422 = icmp samesign ult i64 %4405, 13
-  br i1 %4422, label %4456, label %4423
-4423:
-  %4424 = phi i64 [ %4453, %4423 ], [ 0, %4420 ]
-  %4425 = phi i64 [ %4454, %4423 ], [ 0, %4420 ]
-  %4426 = shl nsw i64 %4425, 3
-  %4427 = add nsw i64 %4426, %4404
-  %4428 = add nsw i64 %4426, %4368
-  %4429 = inttoptr i64 %4427 to ptr
-  %4430 = load <4 x i64>, ptr %4429, align 8
-  %4431 = add i64 %4427, 32
-  %4432 = inttoptr i64 %4431 to ptr
-  %4433 = load <4 x i64>, ptr %4432, align 8
-  %4434 = add i64 %4427, 64
-  %4435 = inttoptr i64 %4434 to ptr
-  %4436 = load <4 x i64>, ptr %4435, align 8
-  %4437 = inttoptr i64 %4428 to ptr
-  %4438 = load <4 x i64>, ptr %4437, align 8
-  %4439 = add i64 %4428, 32
-  %4440 = inttoptr i64 %4439 to ptr
-  %4441 = load <4 x i64>, ptr %4440, align 8
-  %4442 = add i64 %4428, 64
-  %4443 = inttoptr i64 %4442 to ptr
-  %4444 = load <4 x i64>, ptr %4443, align 8
-  %4445 = icmp ne <4 x i64> %4430, %4438
-  %4446 = icmp ne <4 x i64> %4433, %4441
-  %4447 = or <4 x i1> %4445, %4446
-  %4448 = icmp ne <4 x i64> %4436, %4444
-  %4449 = or <4 x i1> %4447, %4448
-  %4450 = bitcast <4 x i1> %4449 to i4
-  %4451 = icmp ne i4 %4450, 0
-  %4452 = zext i1 %4451 to i64
-  %4453 = or i64 %4424, %4452
-  %4454 = add nuw nsw i64 %4425, 12
-  %4455 = icmp slt i64 %4454, %4421
-  br i1 %4455, label %4423, label %4456
-4456:
-  %4457 = phi i64 [ 0, %4420 ], [ %4453, %4423 ]
-  %4458 = shl nsw i64 %4421, 3
-  %4459 = add nsw i64 %4458, %4404
-  %4460 = add nsw i64 %4458, %4368
-  %4461 = sub nsw i64 %4405, %4421
-  %4462 = add nsw i64 %4461, -4
-  %4463 = inttoptr i64 %4459 to ptr
-  %4464 = load <4 x i64>, ptr %4463, align 8
-  %4465 = shl i64 %4462, 2
-  %4466 = and i64 %4465, -8
-  %4467 = add i64 %4466, %4459
-  %4468 = inttoptr i64 %4467 to ptr
-  %4469 = load <4 x i64>, ptr %4468, align 8
-  %4470 = shl i64 %4462, 3
-  %4471 = add i64 %4470, %4459
-  %4472 = inttoptr i64 %4471 to ptr
-  %4473 = load <4 x i64>, ptr %4472, align 8
-  %4474 = inttoptr i64 %4460 to ptr
-  %4475 = load <4 x i64>, ptr %4474, align 8
-  %4476 = add i64 %4466, %4460
-  %4477 = inttoptr i64 %4476 to ptr
-  %4478 = load <4 x i64>, ptr %4477, align 8
-  %4479 = add i64 %4470, %4460
-  %4480 = inttoptr i64 %4479 to ptr
-  %4481 = load <4 x i64>, ptr %4480, align 8
-  %4482 = icmp ne <4 x i64> %4464, %4475
-  %4483 = icmp ne <4 x i64> %4469, %4478
-  %4484 = or <4 x i1> %4482, %4483
-  %4485 = icmp ne <4 x i64> %4473, %4481
-  %4486 = or <4 x i1> %4484, %4485
-  %4487 = bitcast <4 x i1> %4486 to i4
-  %4488 = icmp ne i4 %4487, 0
-  %4489 = zext i1 %4488 to i64
-  %4490 = or i64 %4457, %4489
-  br label %4516
-4491:
-  %4492 = and i64 %4405, 2
-  %4493 = icmp eq i64 %4492, 0
-  br i1 %4493, label %4501, label %4494
-4494:
-  %4495 = inttoptr i64 %4404 to ptr
-  %4496 = load <2 x i64>, ptr %4495, align 8
-  %4497 = load <2 x i64>, ptr %4382, align 8
-  %4498 = icmp ne <2 x i64> %4496, %4497
-  %4499 = bitcast <2 x i1> %4498 to i2
-  %4500 = zext i2 %4499 to i64
-  br label %4501
+  %4417 = load i64, ptr %4416, align 8
+  %4418 = add i64 %4417, 8
+  %4419 = inttoptr i64 %4418 to ptr
+  %4420 = load i64, ptr %4419, align 8
+  %4421 = add nsw i64 %4420, %4417
+  %4422 = shl nsw i64 -1, %4411
+  %4423 = xor i64 %4422, -1
+  %4424 = and i64 %4408, %4423
+  %4425 = inttoptr i64 %4417 to ptr
+  %4426 = load i64, ptr %4425, align 8
+  %4427 = mul nsw i64 %4426, %4424
+  %4428 = add nsw i64 %4421, %4427
+  %4429 = icmp slt i64 %4409, 1
+  br i1 %4429, label %4748, label %4430
+4430:
+  %4431 = add i64 %4417, 16
+  br label %4432
+4432:
+  %4433 = phi i64 [ 0, %4430 ], [ %4463, %4432 ]
+  %4434 = phi i64 [ 0, %4430 ], [ %4435, %4432 ]
+  %4435 = add nuw nsw i64 %4434, 1
+  %4436 = shl i64 %4434, 3
+  %4437 = add i64 %4431, %4436
+  %4438 = inttoptr i64 %4437 to ptr
+  %4439 = load i64, ptr %4438, align 8
+  %4440 = and i64 %4439, 15
+  %4441 = lshr i64 %4439, 4
+  %4442 = shl nsw i64 -1, %4440
+  %4443 = xor i64 %4442, -1
+  %4444 = ashr i64 %4439, 29
+  %4445 = and i64 %4444, -8
+  %4446 = add nsw i64 %4445, %4417
+  %4447 = lshr i64 %4439, 7
+  %4448 = and i64 %4447, 33554431
+  %4449 = add nsw i64 %4428, %4448
+  %4450 = inttoptr i64 %4449 to ptr
+  %4451 = load i64, ptr %4450, align 1
+  %4452 = and i64 %4441, 7
+  %4453 = ashr i64 %4451, %4452
+  %4454 = and i64 %4453, %4443
+  %4455 = shl nuw nsw i64 %4454, 3
+  %4456 = add i64 %4446, %4455
+  %4457 = inttoptr i64 %4456 to ptr
+  %4458 = load i64, ptr %4457, align 8
+  %4459 = add i64 %4436, %4373
+  %4460 = inttoptr i64 %4459 to ptr
+  %4461 = load i64, ptr %4460, align 8
+  %4462 = xor i64 %4461, %4458
+  %4463 = or i64 %4462, %4433
+  %4464 = icmp eq i64 %4435, %4409
+  br i1 %4464, label %4465, label %4432
+4465:
+  %4466 = icmp eq i64 %4463, 0
+  br i1 %4466, label %4748, label %4485
+4467:
+  %4468 = load i64, ptr %1, align 8
+  %4469 = shl nsw i64 %4468, 3
+  %4470 = icmp samesign ult i64 %4398, 4026531841
+  br i1 %4470, label %4471, label %4476
+4471:
+  %4472 = load i64, ptr %29, align 8
+  %4473 = add nsw i64 %4398, -1
+  %4474 = mul nsw i64 %4469, %4473
+  %4475 = add nsw i64 %4472, %4474
+  br label %4481
+4476:
+  %4477 = add nsw i64 %4398, -4026531841
+  %4478 = add nsw i64 %4469, 8
+  %4479 = mul nsw i64 %4478, %4477
+  %4480 = add i64 %4351, %4479
+  br label %4481
+4481:
+  %4482 = phi i64 [ %4475, %4471 ], [ %4480, %4476 ]
+  %4483 = load i64, ptr %41, align 8
+  %4484 = icmp sgt i64 %4483, 3
+  br i1 %4484, label %4498, label %4569
+4485:
+  %4486 = load i64, ptr %47, align 8
+  %4487 = add nsw i64 %4400, 8
+  %4488 = sub i64 %4487, %4486
+  %4489 = load i64, ptr %48, align 8
+  %4490 = shl i64 64, %4489
+  %4491 = add nsw i64 %4490, -1
+  %4492 = and i64 %4491, %4488
+  %4493 = add nsw i64 %4492, %4486
+  %4494 = inttoptr i64 %4493 to ptr
+  %4495 = load atomic i64, ptr %4494 acquire, align 8
+  %4496 = and i64 %4495, 4294967295
+  %4497 = icmp eq i64 %4496, 0
+  br i1 %4497, label %4748, label %4397
+4498:
+  %4499 = tail call i64 @llvm.usub.sat.i64(i64 %4483, i64 12)
+  %4500 = icmp samesign ult i64 %4483, 13
+  br i1 %4500, label %4534, label %4501
 4501:
-  %4502 = phi i64 [ 16, %4494 ], [ 0, %4491 ]
-  %4503 = phi i64 [ %4500, %4494 ], [ 0, %4491 ]
-  %4504 = and i64 %4405, 1
-  %4505 = icmp eq i64 %4504, 0
-  br i1 %4505, label %4516, label %4506
-4506:
-  %4507 = add i64 %4502, %4404
-  %4508 = inttoptr i64 %4507 to ptr
-  %4509 = load i64, ptr %4508, align 8
-  %4510 = add i64 %4502, %4368
-  %4511 = inttoptr i64 %4510 to ptr
-  %4512 = load i64, ptr %4511, align 8
-  %4513 = icmp ne i64 %4509, %4512
-  %4514 = zext i1 %4513 to i64
-  %4515 = or i64 %4503, %4514
-  br label %4516
-4516:
-  %4517 = phi i64 [ %4490, %4456 ], [ %4515, %4506 ], [ %4503, %4501 ]
-  %4518 = icmp eq i64 %4517, 0
-  br i1 %4518, label %4546, label %4407
-4519:
-  %4520 = phi i64 [ %4540, %4538 ], [ %4556, %4546 ], [ %4355, %4353 ]
-  %4521 = phi i64 [ %4539, %4538 ], [ %4329, %4546 ], [ %4354, %4353 ]
-  %4522 = load i64, ptr %4350, align 8
-  %4523 = sub nsw i64 %4542, %4331
-  %4524 = trunc i64 %4540 to i32
-  %4525 = shl i64 %4523, 2
-  %4526 = add i64 %4522, %4525
-  %4527 = inttoptr i64 %4526 to ptr
-  store i32 %4524, ptr %4527, align 4
-  %4528 = load i64, ptr %4352, align 8
-  %4529 = sub nsw i64 %4520, %4540
-  %4530 = trunc i64 %4529 to i32
-  %4531 = add i64 %4528, %4525
-  %4532 = inttoptr i64 %4531 to ptr
-  store i32 %4530, ptr %4532, align 4
-  %4533 = icmp sgt i64 %4541, 1
-  br i1 %4533, label %4538, label %4534
+  %4502 = phi i64 [ %4531, %4501 ], [ 0, %4498 ]
+  %4503 = phi i64 [ %4532, %4501 ], [ 0, %4498 ]
+  %4504 = shl nsw i64 %4503, 3
+  %4505 = add nsw i64 %4504, %4482
+  %4506 = add nsw i64 %4504, %4373
+  %4507 = inttoptr i64 %4505 to ptr
+  %4508 = load <4 x i64>, ptr %4507, align 8
+  %4509 = add i64 %4505, 32
+  %4510 = inttoptr i64 %4509 to ptr
+  %4511 = load <4 x i64>, ptr %4510, align 8
+  %4512 = add i64 %4505, 64
+  %4513 = inttoptr i64 %4512 to ptr
+  %4514 = load <4 x i64>, ptr %4513, align 8
+  %4515 = inttoptr i64 %4506 to ptr
+  %4516 = load <4 x i64>, ptr %4515, align 8
+  %4517 = add i64 %4506, 32
+  %4518 = inttoptr i64 %4517 to ptr
+  %4519 = load <4 x i64>, ptr %4518, align 8
+  %4520 = add i64 %4506, 64
+  %4521 = inttoptr i64 %4520 to ptr
+  %4522 = load <4 x i64>, ptr %4521, align 8
+  %4523 = icmp ne <4 x i64> %4508, %4516
+  %4524 = icmp ne <4 x i64> %4511, %4519
+  %4525 = or <4 x i1> %4523, %4524
+  %4526 = icmp ne <4 x i64> %4514, %4522
+  %4527 = or <4 x i1> %4525, %4526
+  %4528 = bitcast <4 x i1> %4527 to i4
+  %4529 = icmp ne i4 %4528, 0
+  %4530 = zext i1 %4529 to i64
+  %4531 = or i64 %4502, %4530
+  %4532 = add nuw nsw i64 %4503, 12
+  %4533 = icmp slt i64 %4532, %4499
+  br i1 %4533, label %4501, label %4534
 4534:
-  %4535 = add i64 %4324, 136
-  %4536 = inttoptr i64 %4535 to ptr
-  %4537 = atomicrmw add ptr %4536, i64 %4343 acq_rel, align 8
-  br label %4559
-4538:
-  %4539 = phi i64 [ 0, %4345 ], [ %4521, %4519 ]
-  %4540 = phi i64 [ %4334, %4345 ], [ %4520, %4519 ]
-  %4541 = phi i64 [ %4343, %4345 ], [ %4543, %4519 ]
-  %4542 = phi i64 [ %103, %4345 ], [ %4544, %4519 ]
-  %4543 = add nsw i64 %4541, -1
-  %4544 = add i64 %4542, 1
-  %4545 = icmp slt i64 %4539, %4329
-  br i1 %4545, label %4353, label %4519
-4546:
-  %4547 = phi i64 [ %4378, %4363 ], [ %4385, %4516 ], [ %4417, %4407 ]
-  %4548 = phi i64 [ 0, %4363 ], [ %4384, %4516 ], [ 0, %4407 ]
-  %4549 = load i64, ptr %4348, align 8
-  %4550 = trunc i64 %4547 to i32
-  %4551 = shl i64 %4355, 2
-  %4552 = add i64 %4549, %4551
-  %4553 = inttoptr i64 %4552 to ptr
-  store i32 %4550, ptr %4553, align 4
-  %4554 = icmp ne i64 %4548, %4544
-  %4555 = zext i1 %4554 to i64
-  %4556 = add nsw i64 %4355, %4555
-  %4557 = add i64 %4354, 1
-  %4558 = icmp eq i64 %4557, %4329
-  br i1 %4558, label %4519, label %4353
-4559:
-  %4560 = icmp eq i64 %1934, 0
-  br i1 %4560, label %73, label %81
+  %4535 = phi i64 [ 0, %4498 ], [ %4531, %4501 ]
+  %4536 = shl nsw i64 %4499, 3
+  %4537 = add nsw i64 %4536, %4482
+  %4538 = add nsw i64 %4536, %4373
+  %4539 = sub nsw i64 %4483, %4499
+  %4540 = add nsw i64 %4539, -4
+  %4541 = inttoptr i64 %4537 to ptr
+  %4542 = load <4 x i64>, ptr %4541, align 8
+  %4543 = shl i64 %4540, 2
+  %4544 = and i64 %4543, -8
+  %4545 = add i64 %4544, %4537
+  %4546 = inttoptr i64 %4545 to ptr
+  %4547 = load <4 x i64>, ptr %4546, align 8
+  %4548 = shl i64 %4540, 3
+  %4549 = add i64 %4548, %4537
+  %4550 = inttoptr i64 %4549 to ptr
+  %4551 = load <4 x i64>, ptr %4550, align 8
+  %4552 = inttoptr i64 %4538 to ptr
+  %4553 = load <4 x i64>, ptr %4552, align 8
+  %4554 = add i64 %4544, %4538
+  %4555 = inttoptr i64 %4554 to ptr
+  %4556 = load <4 x i64>, ptr %4555, align 8
+  %4557 = add i64 %4548, %4538
+  %4558 = inttoptr i64 %4557 to ptr
+  %4559 = load <4 x i64>, ptr %4558, align 8
+  %4560 = icmp ne <4 x i64> %4542, %4553
+  %4561 = icmp ne <4 x i64> %4547, %4556
+  %4562 = or <4 x i1> %4560, %4561
+  %4563 = icmp ne <4 x i64> %4551, %4559
+  %4564 = or <4 x i1> %4562, %4563
+  %4565 = bitcast <4 x i1> %4564 to i4
+  %4566 = icmp ne i4 %4565, 0
+  %4567 = zext i1 %4566 to i64
+  %4568 = or i64 %4535, %4567
+  br label %4594
+4569:
+  %4570 = and i64 %4483, 2
+  %4571 = icmp eq i64 %4570, 0
+  br i1 %4571, label %4579, label %4572
+4572:
+  %4573 = inttoptr i64 %4482 to ptr
+  %4574 = load <2 x i64>, ptr %4573, align 8
+  %4575 = load <2 x i64>, ptr %4393, align 8
+  %4576 = icmp ne <2 x i64> %4574, %4575
+  %4577 = bitcast <2 x i1> %4576 to i2
+  %4578 = zext i2 %4577 to i64
+  br label %4579
+4579:
+  %4580 = phi i64 [ 16, %4572 ], [ 0, %4569 ]
+  %4581 = phi i64 [ %4578, %4572 ], [ 0, %4569 ]
+  %4582 = and i64 %4483, 1
+  %4583 = icmp eq i64 %4582, 0
+  br i1 %4583, label %4594, label %4584
+4584:
+  %4585 = add i64 %4580, %4482
+  %4586 = inttoptr i64 %4585 to ptr
+  %4587 = load i64, ptr %4586, align 8
+  %4588 = add i64 %4580, %4373
+  %4589 = inttoptr i64 %4588 to ptr
+  %4590 = load i64, ptr %4589, align 8
+  %4591 = icmp ne i64 %4587, %4590
+  %4592 = zext i1 %4591 to i64
+  %4593 = or i64 %4581, %4592
+  br label %4594
+4594:
+  %4595 = phi i64 [ %4568, %4534 ], [ %4593, %4584 ], [ %4581, %4579 ]
+  %4596 = icmp eq i64 %4595, 0
+  br i1 %4596, label %4748, label %4485
+4597:
+  %4598 = load i64, ptr %42, align 8
+  %4599 = add i64 %4598, 40
+  %4600 = inttoptr i64 %4599 to ptr
+  %4601 = load i64, ptr %4600, align 8
+  %4602 = load i64, ptr %1, align 8
+  %4603 = shl nsw i64 %4602, 3
+  %4604 = load i64, ptr %27, align 8
+  %4605 = mul nsw i64 %4603, %4359
+  %4606 = load i64, ptr %29, align 8
+  %4607 = mul nsw i64 %4603, %4744
+  %4608 = sub i64 %4602, %4601
+  %4609 = shl i64 %4608, 3
+  %4610 = add i64 %4609, %4604
+  %4611 = add i64 %4610, %4605
+  %4612 = add i64 %4609, %4607
+  %4613 = add i64 %4612, %4606
+  %4614 = icmp sgt i64 %4601, 3
+  br i1 %4614, label %4615, label %4686
+4615:
+  %4616 = tail call i64 @llvm.usub.sat.i64(i64 %4601, i64 12)
+  %4617 = icmp samesign ult i64 %4601, 13
+  br i1 %4617, label %4651, label %4618
+4618:
+  %4619 = phi i64 [ %4648, %4618 ], [ 0, %4615 ]
+  %4620 = phi i64 [ %4649, %4618 ], [ 0, %4615 ]
+  %4621 = shl nsw i64 %4620, 3
+  %4622 = add nsw i64 %4621, %4611
+  %4623 = add nsw i64 %4621, %4613
+  %4624 = inttoptr i64 %4622 to ptr
+  %4625 = load <4 x i64>, ptr %4624, align 8
+  %4626 = add i64 %4622, 32
+  %4627 = inttoptr i64 %4626 to ptr
+  %4628 = load <4 x i64>, ptr %4627, align 8
+  %4629 = add i64 %4622, 64
+  %4630 = inttoptr i64 %4629 to ptr
+  %4631 = load <4 x i64>, ptr %4630, align 8
+  %4632 = inttoptr i64 %4623 to ptr
+  %4633 = load <4 x i64>, ptr %4632, align 8
+  %4634 = add i64 %4623, 32
+  %4635 = inttoptr i64 %4634 to ptr
+  %4636 = load <4 x i64>, ptr %4635, align 8
+  %4637 = add i64 %4623, 64
+  %4638 = inttoptr i64 %4637 to ptr
+  %4639 = load <4 x i64>, ptr %4638, align 8
+  %4640 = icmp ne <4 x i64> %4625, %4633
+  %4641 = icmp ne <4 x i64> %4628, %4636
+  %4642 = or <4 x i1> %4640, %4641
+  %4643 = icmp ne <4 x i64> %4631, %4639
+  %4644 = or <4 x i1> %4642, %4643
+  %4645 = bitcast <4 x i1> %4644 to i4
+  %4646 = icmp ne i4 %4645, 0
+  %4647 = zext i1 %4646 to i64
+  %4648 = or i64 %4619, %4647
+  %4649 = add nuw nsw i64 %4620, 12
+  %4650 = icmp slt i64 %4649, %4616
+  br i1 %4650, label %4618, label %4651
+4651:
+  %4652 = phi i64 [ 0, %4615 ], [ %4648, %4618 ]
+  %4653 = shl nsw i64 %4616, 3
+  %4654 = add nsw i64 %4611, %4653
+  %4655 = add nsw i64 %4613, %4653
+  %4656 = sub nsw i64 %4601, %4616
+  %4657 = add nsw i64 %4656, -4
+  %4658 = inttoptr i64 %4654 to ptr
+  %4659 = load <4 x i64>, ptr %4658, align 8
+  %4660 = shl i64 %4657, 2
+  %4661 = and i64 %4660, -8
+  %4662 = add i64 %4654, %4661
+  %4663 = inttoptr i64 %4662 to ptr
+  %4664 = load <4 x i64>, ptr %4663, align 8
+  %4665 = shl i64 %4657, 3
+  %4666 = add i64 %4654, %4665
+  %4667 = inttoptr i64 %4666 to ptr
+  %4668 = load <4 x i64>, ptr %4667, align 8
+  %4669 = inttoptr i64 %4655 to ptr
+  %4670 = load <4 x i64>, ptr %4669, align 8
+  %4671 = add i64 %4655, %4661
+  %4672 = inttoptr i64 %4671 to ptr
+  %4673 = load <4 x i64>, ptr %4672, align 8
+  %4674 = add i64 %4655, %4665
+  %4675 = inttoptr i64 %4674 to ptr
+  %4676 = load <4 x i64>, ptr %4675, align 8
+  %4677 = icmp ne <4 x i64> %4659, %4670
+  %4678 = icmp ne <4 x i64> %4664, %4673
+  %4679 = or <4 x i1> %4677, %4678
+  %4680 = icmp ne <4 x i64> %4668, %4676
+  %4681 = or <4 x i1> %4679, %4680
+  %4682 = bitcast <4 x i1> %4681 to i4
+  %4683 = icmp ne i4 %4682, 0
+  %4684 = zext i1 %4683 to i64
+  %4685 = or i64 %4652, %4684
+  br label %4712
+4686:
+  %4687 = and i64 %4601, 2
+  %4688 = icmp eq i64 %4687, 0
+  br i1 %4688, label %4697, label %4689
+4689:
+  %4690 = inttoptr i64 %4611 to ptr
+  %4691 = load <2 x i64>, ptr %4690, align 8
+  %4692 = inttoptr i64 %4613 to ptr
+  %4693 = load <2 x i64>, ptr %4692, align 8
+  %4694 = icmp ne <2 x i64> %4691, %4693
+  %4695 = bitcast <2 x i1> %4694 to i2
+  %4696 = zext i2 %4695 to i64
+  br label %4697
+4697:
+  %4698 = phi i64 [ 16, %4689 ], [ 0, %4686 ]
+  %4699 = phi i64 [ %4696, %4689 ], [ 0, %4686 ]
+  %4700 = and i64 %4601, 1
+  %4701 = icmp eq i64 %4700, 0
+  br i1 %4701, label %4712, label %4702
+4702:
+  %4703 = add i64 %4698, %4611
+  %4704 = inttoptr i64 %4703 to ptr
+  %4705 = load i64, ptr %4704, align 8
+  %4706 = add i64 %4698, %4613
+  %4707 = inttoptr i64 %4706 to ptr
+  %4708 = load i64, ptr %4707, align 8
+  %4709 = icmp ne i64 %4705, %4708
+  %4710 = zext i1 %4709 to i64
+  %4711 = or i64 %4699, %4710
+  br label %4712
+4712:
+  %4713 = phi i64 [ %4685, %4651 ], [ %4711, %4702 ], [ %4699, %4697 ]
+  %4714 = icmp ne i64 %4713, 0
+  %4715 = zext i1 %4714 to i64
+  br label %4716
+4716:
+  %4717 = phi i64 [ 1, %4748 ], [ %4715, %4712 ]
+  %4718 = add nsw i64 %4717, %4360
+  %4719 = add i64 %4359, 1
+  %4720 = icmp eq i64 %4719, %4334
+  br i1 %4720, label %4721, label %4358
+4721:
+  %4722 = phi i64 [ %4742, %4740 ], [ %4718, %4716 ], [ %4360, %4358 ]
+  %4723 = phi i64 [ %4741, %4740 ], [ %4334, %4716 ], [ %4359, %4358 ]
+  %4724 = load i64, ptr %4355, align 8
+  %4725 = sub nsw i64 %4744, %4336
+  %4726 = trunc i64 %4742 to i32
+  %4727 = shl i64 %4725, 2
+  %4728 = add i64 %4724, %4727
+  %4729 = inttoptr i64 %4728 to ptr
+  store i32 %4726, ptr %4729, align 4
+  %4730 = load i64, ptr %4357, align 8
+  %4731 = sub nsw i64 %4722, %4742
+  %4732 = trunc i64 %4731 to i32
+  %4733 = add i64 %4730, %4727
+  %4734 = inttoptr i64 %4733 to ptr
+  store i32 %4732, ptr %4734, align 4
+  %4735 = icmp sgt i64 %4743, 1
+  br i1 %4735, label %4740, label %4736
+4736:
+  %4737 = add i64 %4329, 136
+  %4738 = inttoptr i64 %4737 to ptr
+  %4739 = atomicrmw add ptr %4738, i64 %4348 acq_rel, align 8
+  br label %4756
+4740:
+  %4741 = phi i64 [ 0, %4350 ], [ %4723, %4721 ]
+  %4742 = phi i64 [ %4339, %4350 ], [ %4722, %4721 ]
+  %4743 = phi i64 [ %4348, %4350 ], [ %4745, %4721 ]
+  %4744 = phi i64 [ %103, %4350 ], [ %4746, %4721 ]
+  %4745 = add nsw i64 %4743, -1
+  %4746 = add i64 %4744, 1
+  %4747 = icmp slt i64 %4741, %4334
+  br i1 %4747, label %4358, label %4721
+4748:
+  %4749 = phi i64 [ %4396, %4394 ], [ 0, %4388 ], [ 0, %4485 ], [ %4398, %4465 ], [ %4398, %4594 ], [ %4398, %4406 ]
+  %4750 = load i64, ptr %4353, align 8
+  %4751 = trunc nuw i64 %4749 to i32
+  %4752 = shl i64 %4360, 2
+  %4753 = add i64 %4750, %4752
+  %4754 = inttoptr i64 %4753 to ptr
+  store i32 %4751, ptr %4754, align 4
+  %4755 = icmp eq i64 %4749, %4746
+  br i1 %4755, label %4597, label %4716
+4756:
+  %4757 = icmp eq i64 %1934, 0
+  br i1 %4757, label %73, label %81
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 declare i64 @llvm.ctpop.i64(i64)
 define i64 @expand_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
-  call fastcc void @0(ptr %4, ptr %0, i64 %2)
+  call fastcc void @expand_chunks_0(ptr %4, ptr %0, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }

@@ -1,4 +1,4 @@
-; made from fa54cec0e5eed73883e7a08491e0a90d90d212a0c5abd9bf1b3f35c429131a67
+; made from 91500b6123e1693f402d5c1d49f607d0bfc1a695a5c6046e6672561659342480
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @serve(i64 %0, i64 %1) nounwind {
   %3 = inttoptr i64 %0 to ptr

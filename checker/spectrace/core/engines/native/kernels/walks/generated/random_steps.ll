@@ -1,4 +1,4 @@
-; made from d65cdf15ebcc17d472868e318cab7e970ca122fa63a3d11f132d8cd5bb06fc4b
+; made from bd444f4f68b75bc628bcb4c17190e638b66b27919173a082635f56edb03c52ff
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from b3fe54beac32fe976e771ba8a10ac72edea280f81de10fe2012c1565c940f368
+; made from 4505f139d772ec8f3ffae3b92f9a0ad2f3a8d6dce5ab7180d2f015fe5dc5e2ce
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from 5a9f85a8554364b1938fd3ced96be95e6dcda1b7bab7ea259d04fe094c07526b
+; made from ddf473d9403750d0b74a7fb39fb0130a70adad66690946e09bacbefa5e13fb29
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192
@@ -585,7 +585,7 @@ define i64 @judge_ids(ptr initializes((368, 376)) %0, i64 %1, i64 %2, i64 %3) no
   ret i64 %208
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
+define internal fastcc void @describe_value_0(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = getelementptr i8, ptr %1, i64 192
   %8 = and i64 %5, 3
   %9 = icmp eq i64 %8, 0
@@ -1104,7 +1104,7 @@ define i64 @describe_ids(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %41, label %22, label %61
 42:
   store i64 0, ptr %5, align 8
-  call fastcc void @0(ptr %5, ptr readonly %0, i64 %62, i64 %31, i64 %78, i64 %124)
+  call fastcc void @describe_value_0(ptr %5, ptr readonly %0, i64 %62, i64 %31, i64 %78, i64 %124)
   %43 = load i64, ptr %5, align 8
   br label %58
 44:
@@ -1260,7 +1260,7 @@ define i64 @describe_ids(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %178 = phi i64 [ 1, %172 ], [ %189, %182 ]
   %179 = or i64 %178, %31
   store i64 0, ptr %6, align 8
-  call fastcc void @0(ptr %6, ptr nonnull readonly %0, i64 %131, i64 %179, i64 %78, i64 %173)
+  call fastcc void @describe_value_0(ptr %6, ptr nonnull readonly %0, i64 %131, i64 %179, i64 %78, i64 %173)
   %180 = load i64, ptr %6, align 8
   %181 = icmp eq i64 %133, %53
   br i1 %181, label %58, label %130

@@ -1,7 +1,7 @@
-; made from ccb754decd94efd62c23e3400c340be7f6c4c762249f587d5b7ed1f6019b254e
+; made from 35d85b42f85ae00714922762e3a45b157b2abe8cdf25eae6d7c05082d2b8cf09
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 @0 = private constant [8 x i64] [i64 1, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 4611686018427387904], align 8
-define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @record_step_0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = getelementptr i8, ptr %1, i64 312
   %7 = load i64, ptr %6, align 8
   br label %8
@@ -435,7 +435,7 @@ define i64 @label_path(ptr %0, i64 %1) nounwind {
   %232 = icmp eq i64 %231, 0
   br i1 %232, label %233, label %21
 233:
-  call fastcc void @1(ptr %3, ptr nonnull %0, i64 %1, i64 %22, i64 %130)
+  call fastcc void @record_step_0(ptr %3, ptr nonnull %0, i64 %1, i64 %22, i64 %130)
   br label %24
 234:
   %235 = phi i64 [ 0, %2 ], [ %43, %26 ], [ 0, %24 ]
@@ -1535,7 +1535,7 @@ define i64 @shorten(ptr %0, i64 %1, i64 %2) nounwind {
   %913 = mul i64 %912, %884
   %914 = lshr i64 %913, 32
   store ptr null, ptr %4, align 8
-  call fastcc void @1(ptr %4, ptr nonnull %0, i64 %1, i64 %914, i64 %849)
+  call fastcc void @record_step_0(ptr %4, ptr nonnull %0, i64 %1, i64 %914, i64 %849)
   br label %1161
 915:
   %916 = load i64, ptr %12, align 8

@@ -1,4 +1,4 @@
-; made from d4b70fd082d7cd96e30ca8bd7d20bba82e1a6e75b613733478396b504d13eb8d
+; made from 0ec61035e4c96475e6ea2ed9ddca85ab21e49d8f7505ebd9893c7df24787a59f
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @begin_run(ptr initializes((344, 352), (424, 432), (440, 448), (496, 504)) %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 344

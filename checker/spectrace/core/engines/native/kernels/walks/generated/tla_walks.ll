@@ -1,4 +1,4 @@
-; made from 47d588e2e4b096d4d78015da3334214478fb52400eb1f42cf21a51ff0fe21eae
+; made from 658a46e7febb5020a301f8dbf64b11647faec793dcc731eba15b6194174be95f
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
@@ -629,7 +629,7 @@ define noundef i64 @offer(i64 %0) nounwind {
 524:
   ret i64 0
 }
-define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+define internal fastcc void @attempt_0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %1 to ptr
   %5 = load i64, ptr %4, align 8
   %6 = add i64 %1, 8
@@ -948,7 +948,7 @@ define i64 @list_initial(i64 %0) nounwind {
   %55 = inttoptr i64 %54 to ptr
   store i64 0, ptr %55, align 8
   store i64 0, ptr %2, align 8
-  call fastcc void @0(ptr %2, i64 %0, i64 0)
+  call fastcc void @attempt_0(ptr %2, i64 %0, i64 0)
   %56 = load i64, ptr %2, align 8
   ret i64 %56
 }
@@ -1214,7 +1214,7 @@ define i64 @advance(i64 %0) nounwind {
   %228 = add nsw i64 %227, %191
   %229 = add nsw i64 %228, %164
   store i64 0, ptr %4, align 8
-  call fastcc void @0(ptr %4, i64 %0, i64 %229)
+  call fastcc void @attempt_0(ptr %4, i64 %0, i64 %229)
   %230 = load i64, ptr %4, align 8
   %231 = icmp eq i64 %230, 1
   br i1 %231, label %189, label %501
@@ -1316,7 +1316,7 @@ define i64 @advance(i64 %0) nounwind {
   %313 = add nsw i64 %312, %277
   %314 = add nsw i64 %313, %248
   store i64 0, ptr %3, align 8
-  call fastcc void @0(ptr %3, i64 %0, i64 %314)
+  call fastcc void @attempt_0(ptr %3, i64 %0, i64 %314)
   %315 = load i64, ptr %3, align 8
   %316 = icmp eq i64 %315, 1
   br i1 %316, label %274, label %351
@@ -1429,7 +1429,7 @@ define i64 @advance(i64 %0) nounwind {
   br i1 %406, label %407, label %409
 407:
   store i64 0, ptr %2, align 8
-  call fastcc void @0(ptr %2, i64 %0, i64 0)
+  call fastcc void @attempt_0(ptr %2, i64 %0, i64 0)
   %408 = load i64, ptr %2, align 8
   br label %501
 409:
