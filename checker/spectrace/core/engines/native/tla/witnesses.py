@@ -44,9 +44,9 @@ KERNELS = get_kernels("heap/witnesses")
 
 STRIDES = (1021, 61)  # of the samples; primes, since states often come in regular patterns
 MIN_END, MAX_END = 512, 4096  # states that a sample takes from each end of the search
-PIECE_BYTES = 1 << 19  # of states that stay in the processor's cache
+PIECE_BYTES = 1 << 21  # of states; with fewer, the threads wait for each other in Python
 GATE_BITS, OWN_BITS = 16, 11  # log2 of the entries in the cache of gates, and in a predicate's own
-ROUND_PIECES = 16  # for each thread, between two chances to optimise the code
+ROUND_PIECES = 8  # for each thread, between two chances to optimise the code
 
 Piece = Callable[[], Rows]
 """Reads some states. Any thread may call it."""
@@ -72,16 +72,16 @@ def find_witnesses(
     has_fixed_ids = isinstance(search, MemorySearch) and not machine.archive
     threads = 1 if machine.archive else threads
     witnesses: dict[int, Rows] = {}  # by unit
+    settled = np.zeros(len(plan.rows), np.int64)  # -1 for each predicate with a witness
+    keys = address_of(plan.keys)
     caches: dict[int, NDArray[np.int64]] = defaultdict(lambda: np.zeros(plan.cache_words, np.int64))
 
     def examine(context: Context, rows: Rows, cache: NDArray[np.int64]) -> None:
-        for group in plan.groups:
-            units = group[:, w.UNIT].tolist()
-            found = -np.array([unit in witnesses for unit in units], np.int64)
-            tables = group, address_of(plan.keys), address_of(cache)
-            KERNELS.find_witnesses(context.address, rows, *tables, found)
+        found = settled.copy()
+        if KERNELS.find_witnesses(context.address, rows, plan.rows, keys, address_of(cache), found):
             for member in np.flatnonzero(found > 0):
-                witness = witnesses[units[member]] = rows[found[member] - 1].copy()
+                witness = witnesses[plan.rows[member, w.UNIT]] = rows[found[member] - 1].copy()
+                settled[member] = -1
                 if machine.archive:
                     machine.archive.store(witness[None])
 
@@ -130,17 +130,17 @@ class _Plan:
         gate_units = dict(zip(gates, machine.add_formulas(gates), strict=True))
         self._keys: list[tuple[int, int, int]] = []
         self._random = Random(0)
-        self.groups = []
+        rows = []
         self.cache_words = 0
         for group in groups:
             pairs = [(self.units[term], gate_units.get(gate, 0)) for term, gate in group.items()]
             read = {place for _, gate in pairs if gate for place in machine.list_read_places(gate)}
-            rows = [(0, 0, *self._add_cache(read, GATE_BITS if has_gates else 1))]
+            rows.append((len(pairs), 0, *self._add_cache(read, GATE_BITS if has_gates else 1)))
             for unit, gate in pairs:
                 rows.append(
                     (unit, gate, *self._add_cache(machine.list_read_places(unit), OWN_BITS))
                 )
-            self.groups.append(np.array(rows, np.int64))
+        self.rows = np.array(rows, np.int64)
         self.keys = np.array(self._keys, np.uint64)
 
     def _add_cache(self, places: Collection[int], bits: int) -> tuple[int, int, int, int]:

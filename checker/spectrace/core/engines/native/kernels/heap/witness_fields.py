@@ -5,3 +5,4 @@
 UNIT, GATE, FIRST_KEY, LAST_KEY, OFFSET, BITS = range(6)
 
 MAX_GROUP = 62  # predicates, each with a bit in a mask
+MEMBERS = UNIT  # in the row of a group, which those of its predicates follow

@@ -12,7 +12,7 @@ from ..kernel_code import kernel
 from ..table import MULTIPLIER, inlined
 from . import heap_fields as fields
 from .steps import begin, holds, use_states
-from .witness_fields import BITS, FIRST_KEY, GATE, LAST_KEY, OFFSET, UNIT
+from .witness_fields import BITS, FIRST_KEY, GATE, LAST_KEY, MEMBERS, OFFSET, UNIT
 
 
 @inlined
@@ -41,18 +41,15 @@ def may_hold(context, unit, state):
     return holds(context, unit) | (load(context, fields.STATUS) != 0)
 
 
-@kernel("int64(int64, uint64[:, ::1], int64[:, ::1], int64, int64, int64[::1])")
-def find_witnesses(context, rows, plan, keys, caches, found):
-    """Gives each predicate of a group 1 + the first row in which it is true or has an error.
-
-    The first row of `plan` is for the cache of the gates. A predicate is left out if it has a
-    number in `found` already.
-    """
+@inlined
+def examine_group(context, rows, plan, keys, caches, found):
+    """The first row of `plan` is for the cache of the gates, and the others for the predicates."""
     states = np.int64(rows.ctypes.data) + 8 * load(load(context, fields.HEAP), fields.KEY_WORDS)
     wanted = 0
     for member in range(1, len(plan)):
         wanted |= np.int64(found[member] == 0) << member
-    for row in range(len(rows)):
+    count = 0
+    for row in range(len(rows) if wanted else 0):
         state = states + 8 * rows.shape[1] * row
         gates, is_new = enter_state(state, keys, plan, np.int64(0), caches)
         if is_new and (row == 0 or plan[0, FIRST_KEY] < plan[0, LAST_KEY]):  # or they are constant
@@ -69,4 +66,19 @@ def find_witnesses(context, rows, plan, keys, caches, found):
             if is_new and may_hold(context, plan[own, UNIT], state):
                 found[own] = row + 1
                 wanted ^= 1 << own
-    return 0
+                count += 1
+    return count
+
+
+@kernel("int64(int64, uint64[:, ::1], int64[:, ::1], int64, int64, int64[::1])")
+def find_witnesses(context, rows, plan, keys, caches, found):
+    """Gives each predicate 1 + the first row in which it is true or has an error, and counts these.
+
+    A predicate is left out if it has a number in `found` already.
+    """
+    count = first = 0
+    while first < len(plan):
+        last = first + 1 + plan[first, MEMBERS]
+        count += examine_group(context, rows, plan[first:last], keys, caches, found[first:last])
+        first = last
+    return count
