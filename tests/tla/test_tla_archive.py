@@ -18,7 +18,7 @@ from tla_text import evaluator_for, module_text
 import spectrace
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.meter import WorkLimitExceeded
-from spectrace.core.checking.tla import audit
+from spectrace.core.checking.tla import audit, vacuity
 from spectrace.core.checking.tla import search as model_search
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.searching.checkpoint import SearchFolder
@@ -206,7 +206,7 @@ def check_seen(folder: Path, length: int, **options) -> spectrace.Result:
 @pytest.mark.slow
 def test_the_audit_and_the_warnings_read_archived_states(tmp_path: Path) -> None:
     plain = check_seen(tmp_path, 300, audit=False)
-    with archiving_from(5, 20_000):
+    with archiving_from(5, 20_000), mock.patch.object(vacuity, "SAMPLE_UNITS", 0):
         result = check_seen(tmp_path, 300)
     assert (result.verdict, result.internal_errors) == ("holds", {})
     assert result.audit and result.not_checked == plain.not_checked

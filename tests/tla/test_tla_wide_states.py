@@ -7,13 +7,18 @@ import random
 import numpy as np
 import pytest
 from fuzz.thresholds import COMPRESSED, SEARCH, THREADS, lowered
+from test_tla_disk import Cramped
 from test_tla_flat import eager as eager
 from tiers import split_seeds
-from tla_text import module_text
+from tla_text import evaluator_for, module_text
 
 import spectrace
+from spectrace.core.engines.native.liveness import product
 from spectrace.core.engines.native.searching.arena import Arena
+from spectrace.core.engines.native.searching.partition import Partition
 from spectrace.core.engines.native.searching.pool import Pool
+from spectrace.core.engines.native.tla import graph, run, witnesses
+from spectrace.core.tla.vacuity.gates import weaken
 
 pytestmark = pytest.mark.verdict
 
@@ -111,12 +116,16 @@ def summarise(result, with_counts=True):
     return result.verdict, result.exit, with_counts and result.trace is None and counts
 
 
-def compare(seed, folder):
-    rng = random.Random(seed)
-    text, config = draw_model(rng)
+def write_model(folder, text, config):
     module = folder / "Test.tla"
     module.write_text(text)
     module.with_suffix(".cfg").write_text(config)
+    return module
+
+
+def compare(seed, folder):
+    text, config = draw_model(random.Random(seed))
+    module = write_model(folder, text, config)
     expected = spectrace.check(module, engine="python")
     reduces = seed % 4 == 3
     with lowered(THREADS | (EARLY if seed % 3 else COMPRESSED)):
@@ -134,6 +143,138 @@ def test_some_wide_models(seed, tmp_path):
 def test_wide_models(seeds, tmp_path):
     for seed in seeds:
         compare(3 + seed, tmp_path)
+
+
+IDLE = ", ".join(f"idle{i}" for i in range(9))
+COUNTERS = rf"""
+CONSTANT Nodes
+VARIABLES pc, x, {IDLE}
+idle == <<{IDLE}>>
+vars == <<pc, x, idle>>
+Init == pc = [p \in Nodes |-> 0] /\ x = 0 /\ {" = 0 /\\ ".join(IDLE.split(", "))} = 0
+Move(p) == pc[p] < 3 /\ pc' = [pc EXCEPT ![p] = @ + 1] /\ UNCHANGED <<x, idle>>
+Count == x' = (x + 1) % 8 /\ UNCHANGED <<pc, idle>>
+Next == Count \/ \E p \in Nodes : Move(p)
+Spec == Init /\ [][Next]_vars /\ WF_vars(Count) /\ \A p \in Nodes : WF_vars(Move(p))
+Counting == Init /\ [][Next]_vars /\ WF_vars(Count)
+Bounded == x < 7
+Ends == <>[](\A p \in Nodes : pc[p] = 3)
+Stays == <>[](x < 7)
+Turns == []<><<x' = 0>>_x
+Divides == <>[][8 \div (x' - 7) < 9]_x
+Lasts == []((\A p \in Nodes : pc[p] > 0) => [](\E p \in Nodes : pc[p] > 0))
+Sorted == (x < 9 \/ x > 20) => (ENABLED Count /\ ENABLED (UNCHANGED idle /\ x' = x /\ pc' = pc))
+Unused == /\ \A p \in Nodes : (\E q \in Nodes : pc[q] = 3 /\ x = 9) => pc[p] > 0
+          /\ ((pc = <<>> /\ x = 10) \/ (IF pc = <<>> THEN x = 11 ELSE FALSE)) => x > 0
+          /\ (pc # <<>> /\ x = 12 /\ idle0 = 1) => x > 0
+"""
+
+
+def write_counters(folder, sections, spec="Spec"):
+    config = f"CONSTANT Nodes = {{m, n}} SPECIFICATION {spec} CHECK_DEADLOCK FALSE {sections}"
+    return write_model(folder, module_text(COUNTERS), config)
+
+
+@pytest.mark.parametrize(
+    ("sections", "exit"),
+    [
+        ("PROPERTIES Ends Turns Lasts", 0),
+        ("PROPERTY Stays", 13),
+        ("PROPERTY Divides", 75),
+        ("CONSTRAINT Bounded INVARIANTS Sorted Unused", 0),
+    ],
+)
+def test_compressed_counters(sections, exit, tmp_path, monkeypatch):
+    monkeypatch.setattr(witnesses, "REPAYING_SECONDS", -1)
+    module = write_counters(tmp_path, sections)
+    with lowered(EARLY):
+        found = spectrace.check(module, engine="compiled", threads=1, reduce=False)
+    assert found.exit == exit
+    assert summarise(found) == summarise(spectrace.check(module, engine="python"))
+
+
+@pytest.mark.parametrize(("claim", "exit"), [("Ends", 0), ("Stays", 20)])
+def test_only_a_violation_needs_the_product(claim, exit, tmp_path, monkeypatch):
+    monkeypatch.setattr(product, "MAX_PAIRS", 0)
+    module = write_counters(tmp_path, f"PROPERTY {claim}")
+    assert spectrace.check(module, engine="compiled", reduce=False).exit == exit
+
+
+def test_a_large_tableau_is_searched_in_pairs(tmp_path, monkeypatch):
+    monkeypatch.setattr(product, "MASK_NODES", 0)
+    assert spectrace.check(write_counters(tmp_path, "PROPERTY Stays"), engine="compiled").exit == 13
+
+
+@pytest.mark.parametrize("is_repeatable", [True, False])
+def test_steps_between_orbits(is_repeatable, tmp_path, monkeypatch):
+    """If their successors do not match the edges of the search, all states are searched."""
+    collect = graph.TlaGraph._collect_edges
+
+    def collect_others(self):
+        ends, targets = collect(self)
+        return ends, targets[::-1]
+
+    if not is_repeatable:
+        monkeypatch.setattr(graph.TlaGraph, "_collect_edges", collect_others)
+    module = write_counters(tmp_path, "PROPERTY Turns", "Counting")
+    found = spectrace.check(module, engine="compiled", reduce=True)
+    assert (found.exit, found.distinct_states) == (0, 80 if is_repeatable else 128)
+
+
+def test_edges_that_cannot_be_computed_again(tmp_path, monkeypatch):
+    monkeypatch.setattr(graph, "join_edges", lambda *_: 0)
+    found = spectrace.check(write_counters(tmp_path, "PROPERTY Stays VIEW vars"), engine="compiled")
+    assert found.exit == 13
+
+
+def test_unused_premises_of_a_search_on_disk(tmp_path, monkeypatch):
+    module = write_counters(tmp_path, "INVARIANT Unused")
+    expected = spectrace.check(module, engine="python")
+    monkeypatch.setattr(run, "TlaExploration", Cramped)
+    found = spectrace.check(module, engine="compiled", disk=tmp_path / "states")
+    assert found.exit == 0 and summarise(found) == summarise(expected)
+
+
+def test_no_memory_to_restore_the_rows(tmp_path, monkeypatch):
+    decompress = Partition.decompress
+
+    def decompress_without_memory(partition):
+        partition.memory = 0
+        decompress(partition)
+
+    monkeypatch.setattr(Partition, "decompress", decompress_without_memory)
+    with lowered(COMPRESSED):
+        found = spectrace.check(write_counters(tmp_path, "PROPERTY Lasts"), engine="compiled")
+    assert (found.exit, found.stopped_by) == (20, "memory")
+
+
+def test_a_gate_holds_wherever_its_predicate_does():
+    rng = random.Random(0)
+
+    def draw(depth):
+        if not depth:
+            return f"{rng.choice('xxy')} {rng.choice('=<#')} {rng.randrange(3)}"
+        forms = [r"{} /\ {}", r"{} \/ {}", "IF {} THEN {} ELSE {}", "~{}"]
+        form = rng.choice([*forms, rf"\E k{depth} \in 1..x : {{}}"])
+        return form.format(*(f"({draw(rng.randrange(depth))})" for _ in range(3)))
+
+    claims = {f"P{i}": draw(3) for i in range(40)}
+    body = r"VARIABLES x, y Init == x \in 0..2 /\ y \in 0..2 Next == UNCHANGED <<x, y>>"
+    body += "".join(f"\n{name} == {text}" for name, text in claims.items())
+    evaluator = evaluator_for(
+        module_text(body), f"INIT Init NEXT Next INVARIANT {' '.join(claims)}"
+    )
+    terms = [formula.term for formula in evaluator.model.invariants]
+    x = {name for term in terms for name in term.free if name.data.name == "x"}
+    excluded = 0
+    for term in terms:
+        gate = weaken(term, x)
+        assert gate.free <= x
+        for state in evaluator.initial_states():
+            passes = evaluator.holds(gate, state)
+            assert passes or not evaluator.holds(term, state)
+            excluded += gate is not term and not passes
+    assert excluded
 
 
 @pytest.mark.parametrize("words", [2, 3, 7, 65, 300])

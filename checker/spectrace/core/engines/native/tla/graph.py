@@ -170,9 +170,7 @@ class TlaGraph:
         """The id of the set of all permutations that `find_canonisers` could give."""
         ties = np.zeros(len(places), np.uint32)
         locate = self._locate_successors if of_successors else self._locate_states
-        locate(
-            places[:0]
-        )  # restores the rows or finds the arrivals, for which it needs the threads
+        locate(places[:0])  # restoring the rows or finding the arrivals needs the threads
 
         def find(_thread: int, chunk: range) -> int:
             part = slice(chunk.start, chunk.stop)
@@ -277,10 +275,8 @@ class TlaGraph:
 
         # The threads must not be the first to ask for the arrivals, which are found by threads.
         needs_arrivals = len(edges) and self._arrivals is not None
-        work = (
-            evaluate_compressed if self._partition.compressed and not needs_arrivals else evaluate
-        )
-        done = self._run_in_rounds(work, len(sources))
+        is_compressed = self._partition.compressed and not needs_arrivals
+        done = self._run_in_rounds(evaluate_compressed if is_compressed else evaluate, len(sources))
         if done < len(sources):
             following = self.successor(edges[done]) if len(edges) else None
             evaluator = self._machine.fallback.evaluator
