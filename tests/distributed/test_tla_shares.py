@@ -204,6 +204,17 @@ Renamings == Permutations(Node)
     assert result.audit.complete
 
 
+@pytest.mark.verdict
+def test_a_premise_that_one_state_satisfies_is_used(tmp_path, monkeypatch):
+    monkeypatch.setattr("spectrace.distributed.tla.search.MAX_FETCHED", 2)
+    premises = "\n".join(f"P{n} == x = {n} => x < 99" for n in range(13))
+    module = module_text(f"VARIABLE x\nInit == x = 0\nNext == x' = (x + 1) % 12\n{premises}")
+    config = BARE + "INVARIANTS " + " ".join(f"P{n}" for n in range(13))
+    result = check(tmp_path, module, config, ray="local", threads=2)
+    listed = [entry.subject for entry in result.not_checked if entry.kind != "deadlock"]
+    assert (result.verdict, result.exit, listed) == ("holds", 0, ["P12"])
+
+
 @pytest.mark.slow
 def test_what_needs_one_machine_does_not_hold(tmp_path):
     text = "VARIABLE x\nInit == x = 0\nNext == x < 9 /\\ x' = x + 1\nLive == <>(x = 99)\n"

@@ -75,8 +75,9 @@ class FlatEmitter(Emitter, ShapeWriter):
     attribute that it may leave changed must be listed in `_revocable`.
 
     Code can be left early in two ways, which both skip the code that restores assigned names. A
-    failed assumption jumps to `miss`, which restores `_overwritten` to the values at the start of
-    the function. An ENABLED that has found a step restores `_saved`, and jumps to `_stop_label`.
+    failed assumption jumps to `miss`, which restores `_overwritten` and `_first_next`, the values
+    at the start of the function. An ENABLED that has found a step restores `_saved`, and jumps to
+    `_stop_label`.
 
     shapes: what the sampled states suggest about values, such as the domain of a function.
     write_body: writes the code of a unit with this emitter.
@@ -111,8 +112,8 @@ class FlatEmitter(Emitter, ShapeWriter):
         self._too_long: set[Unit] = set()  # the units whose inlining was taken back
         self._open: tuple[Unit, ...] = (unit,)  # those being written; recursion is not inlined
         self._overwritten: dict[Term, None] = {}  # the names that the block `miss` has to restore
-        self._unassigned: list[Term] = []  # unchanged variables that the next `_emit` has to copy
         self._first_next: Operand = 0  # the copy of the next state that it restores, if any
+        self._unassigned: list[Term] = []  # unchanged variables that the next `_emit` has to copy
         self._stop_label = ""  # where an ENABLED goes on once it has found a step
         self._saved: dict[Term, Operand] = {}  # what a jump to that label has to restore
         # The unprimed variables.

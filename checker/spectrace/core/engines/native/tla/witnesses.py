@@ -176,6 +176,6 @@ def _list_rounds(search: StateStore, threads: int, stride: int = 1) -> Iterator[
         pieces = (partial(read, states[n : n + size]) for n in range(0, len(states), size))
         yield from batched(pieces, ROUND_PIECES * threads, strict=False)
         return
-    for block in search.thin_out(stride):
+    for block in search.states() if stride == 1 else search.thin_out(stride):
         views = (block[n : n + size].view for n in range(0, len(block), size))
         yield from batched(views, ROUND_PIECES * threads, strict=False)
