@@ -133,6 +133,26 @@ def compare(seed, folder):
     assert summarise(found, not reduces) == summarise(expected, not reduces), (seed, text, config)
 
 
+def compare_resumed(seed, folder):
+    """A resumed search has no edges of its first part, and needs all rows to compute them."""
+    text, config = draw_model(random.Random(seed))
+    module = write_model(folder, text, config + " VIEW vars" * (seed % 3 == 0))
+    expected = spectrace.check(module, engine="python")
+    options = {"engine": "compiled", "threads": 1 + seed % 2, "reduce": False}
+    saved = folder / str(seed)
+    with lowered(THREADS | EARLY):
+        found = spectrace.check(module, save=saved, max_depth=2, **options)
+        if found.stopped_by == "depth":
+            found = spectrace.check(module, resume=saved, **options)
+    assert summarise(found) == summarise(expected), (seed, text, config)
+
+
+@pytest.mark.slow
+def test_wide_models_resume(tmp_path):
+    for seed in range(6):
+        compare_resumed(seed, tmp_path)
+
+
 @pytest.mark.parametrize("seed", [1, 2])
 def test_some_wide_models(seed, tmp_path):
     compare(seed, tmp_path)
