@@ -15,6 +15,7 @@ from spectrace.proofs.lemmas import false_lemmas, parameters, proving, rounds
 from spectrace.proofs.lemmas import report as lemma_report
 from spectrace.proofs.lemmas.result import ARTEFACT, OUT_OF_TIME, VIOLATED, FoundLemmas
 from spectrace.proofs.lemmas.search import Strengthening
+from spectrace.proofs.lowering import carry_back
 from spectrace.proofs.proof import Settings, make_unencoded_proof
 from spectrace.proofs.smt.plan import PRESERVED, Answered, Query
 from spectrace.proofs.tcp import lower_tcp
@@ -138,7 +139,7 @@ def test_only_an_open_proof_asks_whether_the_order_of_a_connection_matters(state
         monkeypatch.setattr(
             tcp_failures, "explain_sample", lambda *_, **__: raise_(KeyboardInterrupt)()
         )
-    tcp_failures.confirm_on_tcp(proof, None, real, settings)
+    carry_back(proof, None, real, settings)
     assert ("Letter overtakes Letter" in proof.artefact) == (state == "open")
     assert proof.interrupted == (state in ("interrupted", "Ctrl-C")) and not proof.counterexample
 
@@ -150,7 +151,7 @@ def test_a_search_for_lemmas_says_that_none_can_keep_the_order(monkeypatch):
     proof = make_unencoded_proof(lower_tcp(real), Settings(), True)
     walk = false_lemmas.explain_sample(proof.instance, shares.ARTEFACT.end_before(None))
     search = FoundLemmas(failure=VIOLATED, walk=walk)
-    tcp_failures.confirm_on_tcp(proof, search, real, Settings())
+    carry_back(proof, search, real, Settings())
     assert (search.failure, search.walk) == (ARTEFACT, None)
 
 

@@ -54,6 +54,7 @@ from spectrace.proofs.induction import (
     widen_for_initial_values,
 )
 from spectrace.proofs.loading import load_without_lemmas
+from spectrace.proofs.lowering import lower_for_any_size
 from spectrace.proofs.proof import Proof, Settings, find_switches
 from spectrace.proofs.reachability import examine_counterexample, search_counterexample
 from spectrace.proofs.refutation import QUERY_SECONDS, SETBACKS, CtiSearch
@@ -75,7 +76,7 @@ from spectrace.proofs.smt.unbounded.history import History
 from spectrace.proofs.smt.unbounded.induction import Unbounded, encode
 from spectrace.proofs.smt.unbounded.small import Small
 from spectrace.proofs.smt.unbounded.theories.defaults import assume_default_thresholds, assume_sizes
-from spectrace.proofs.tcp import lower_tcp, reword_scope
+from spectrace.proofs.tcp import reword_scope
 from spectrace.proofs.walks import find_violation, may_walk
 
 TIMEOUT = 10.0  # seconds for one attempt at a query
@@ -400,7 +401,7 @@ def prepare(instance: Instance, settings: Settings) -> tuple[Proof, Unbounded]:
     if settings.fixes_sizes:
         instance = assume_sizes(instance, open_sizes(instance))
     else:
-        instance = lower_tcp(instance)
+        instance = lower_for_any_size(instance)
     settings = replace(settings, timeout=settings.timeout or TIMEOUT, deadlock=False)
     decl = instance.model.instances.get(instance.name, InstanceDecl(instance.name))
     encoded = encode(instance.model, decl, find_switches(instance))

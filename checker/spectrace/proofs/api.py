@@ -587,16 +587,15 @@ def _prove_any_size(
     options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
 ) -> Inductive:
     from spectrace.proofs.any_size import prove_any, search_unencoded
-    from spectrace.proofs.tcp import lower_tcp
-    from spectrace.proofs.tcp_failures import confirm_on_tcp
+    from spectrace.proofs.lowering import carry_back, lower_for_any_size
 
-    lowered = lower_tcp(instance)
+    lowered = lower_for_any_size(instance)
     if options.find_lemmas:
         result = _prove_with_lemma_search(options, lowered, settings_of(options), progress)
     else:
         result = Inductive(options, prove_any(lowered, settings_of(options)))
     if lowered is not instance:
-        confirm_on_tcp(result.proof, result.lemma_search, instance, settings_of(options))
+        carry_back(result.proof, result.lemma_search, instance, settings_of(options))
     if result.provisional is Verdict.HOLDS:
         # The proof leaves out expressions that it cannot encode. If one of them can have an error,
         # this explores the instance, and may add a counterexample to the proof.

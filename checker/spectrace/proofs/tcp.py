@@ -54,7 +54,7 @@ from spectrace.core.interface.spec import (
     walk_with_definitions,
 )
 from spectrace.proofs.smt.plan import DROP, LAST_CONNECTION, MISS
-from spectrace.proofs.smt.unbounded.encoding import list_temporal_conditions
+from spectrace.proofs.smt.unbounded.encoding import list_other_conditions
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
 FEW = 2  # LAST_CONNECTION in the instance, and the budget of losses there
@@ -208,7 +208,7 @@ class _Lowering:
             processes=processes,
             actions=(*map(self._lower_action, model.actions), *self._list_implicit_actions()),
             defs={name: replace(x, body=self._read(x.body)) for name, x in model.defs.items()},
-            properties=(*self.lower_properties(), *self._list_other_conditions()),
+            properties=self.lower_properties(*list_other_conditions(model, self.decl)),
             terminal=model.terminal and self._read(model.terminal),
             instances={decl.name: replace(decl, steps=decl.steps and self._read(decl.steps))},
             temporal=(),
@@ -217,16 +217,8 @@ class _Lowering:
             reads_connections=False,
         )
 
-    def lower_properties(self) -> tuple[Property, ...]:
-        return tuple(replace(x, expr=self._read(x.expr)) for x in self.model.properties)
-
-    def _list_other_conditions(self) -> Iterator[Property]:
-        """Of liveness and refinements, a proof only shows that they can be evaluated."""
-        for name, exprs in list_temporal_conditions(self.model, self.decl):
-            whole: ir.Expr = TRUE
-            for expr in exprs:
-                whole = ir.Let(types.BOOL, "#value", self._read(expr), whole)
-            yield Property("reachable", name, whole)
+    def lower_properties(self, *others: Property) -> tuple[Property, ...]:
+        return tuple(replace(x, expr=self._read(x.expr)) for x in (*self.model.properties, *others))
 
     # Variables and messages
 

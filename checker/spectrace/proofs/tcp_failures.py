@@ -7,6 +7,7 @@ says what the trace has relied on: above all, that a message overtakes another o
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 
@@ -15,6 +16,7 @@ from spectrace.core.interface.search import Trace, Verdict
 from spectrace.core.interface.spec import (
     EvaluationScope,
     Instance,
+    NetworkKind,
     Rec,
     SpecReport,
     State,
@@ -34,15 +36,23 @@ from spectrace.proofs.walks import find_violation
 OF_LOWERING = "if connections can break any number of times, as a proof for any size assumes"
 
 
-def confirm_on_tcp(
-    proof: Proof, search: FoundLemmas | None, real: Instance, settings: Settings
+def describe_connections(real: Instance) -> list[str]:
+    """Returns what a proof covers, if the spec has connections."""
+    if real.network is not NetworkKind.TCP:
+        return []
+    may_break = any(action.kind == "disconnect" for action in real.actions)
+    return ["any number of broken connections" if may_break else "without `fault disconnect`"]
+
+
+def confirm_on_original(
+    proof: Proof,
+    search: FoundLemmas | None,
+    real: Instance,
+    settings: Settings,
+    explain: Callable[[SpecReport], str],
 ) -> None:
     """Replaces a counterexample of the lowered spec by a real one, or else by an explanation."""
-    proof.original, proof.is_walked = real, False
-    if proof.scope is not None:
-        may_break = any(action.kind == "disconnect" for action in real.actions)
-        breaks = "any number of broken connections" if may_break else "without `fault disconnect`"
-        proof.scope = (*proof.scope, breaks)
+    proof.is_walked = False
     lowered = proof.counterexample or (search.walk if search else None)
     if lowered is None and not search and proof.verdict is not Verdict.HOLDS:
         lowered = _walk_lowered(proof, settings)
@@ -50,7 +60,9 @@ def confirm_on_tcp(
         return
     proof.counterexample = None
     if proof.cti:
-        proof.reachability = Reachability(None, why_not="the proof has connections of its own")
+        proof.reachability = Reachability(
+            None, why_not="the proof has connections or steps of its own"
+        )
     sizes = {name: n for name, n in lowered.instance.sizes.items() if name != LAST_CONNECTION}
     sized = replace(bind(real.model, real.name, sizes), temporal=(), refinements=())
     settings = replace(settings, deadlock=False)
@@ -60,7 +72,7 @@ def confirm_on_tcp(
             if found and found.result.error_kind is not ir.ErrorKind.NETWORK_FULL:
                 proof.counterexample = found
             else:
-                artefact = find_artefact(sized, settings) or _explain(lowered)
+                artefact = find_artefact(sized, settings) or explain(lowered)
                 seconds_left(settings.end)  # a search that was cut short excuses nothing
                 proof.artefact = artefact
     except KeyboardInterrupt:
@@ -88,8 +100,10 @@ def _walk_lowered(proof: Proof, settings: Settings) -> SpecReport | None:
     return None
 
 
-def _explain(report: SpecReport) -> str:
-    """Says why a claim fails only in the lowered spec, and what to do about it."""
+def explain_tcp(report: SpecReport) -> str:
+    """Says why a claim fails only with lowered connections, and what to do about it."""
+    if LAST_CONNECTION not in report.instance.sizes:
+        return ""
     name = report.result.property
     is_lemma = any(x.name == name and x.kind == "lemma" for x in report.instance.properties)
     remedy = "weaken or remove that lemma" if is_lemma else "no lemma can help, so omit --unbounded"
@@ -116,6 +130,8 @@ def _describe_overtaking(report: SpecReport) -> str:
 
 def find_overtaken(instance: Instance, trace: Trace) -> Rec | None:
     """Returns another message on the connection on which a counterexample to induction receives."""
+    if LAST_CONNECTION not in instance.sizes:
+        return None
     if not (trace.steps and trace.steps[0].kind == "handler" and (own := trace.steps[0].received)):
         return None
     alongside = _list_alongside(instance, own, _list_in_transit(instance, trace.initial))

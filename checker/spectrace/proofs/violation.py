@@ -25,6 +25,7 @@ from spectrace.core.interface.spec import (
     successors,
 )
 from spectrace.proofs.loading import load_without_lemmas
+from spectrace.proofs.loop_steps import list_flags
 from spectrace.proofs.proof import Proof
 
 REPORT_IT = "this is a bug in spectrace; please report it, with the spec and the command"
@@ -40,7 +41,7 @@ def confirm_violation(proof: Proof) -> None:
     for assumption in proof.instance.model.assumes:
         if not binder.evaluate_constant(assumption.expr):
             raise AuditError(f"a counterexample contradicts `{assumption.text}`", REPORT_IT)
-    if not shown.model.source.lemmas:
+    if not shown.model.source.lemmas or list_flags(shown.model):  # only a lemma fails in a loop
         return
     model = replace(load_without_lemmas(shown.model), capacities=UNLIMITED_CAPACITIES)
     plain = bind(model, shown.name, shown.sizes)

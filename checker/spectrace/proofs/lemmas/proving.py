@@ -19,6 +19,7 @@ from spectrace.proofs.induction import Attempt
 from spectrace.proofs.lemmas.patterns import declared_names, load_with_lemma_lines, load_with_lines
 from spectrace.proofs.lemmas.result import FoundLemmas
 from spectrace.proofs.lemmas.status import Status
+from spectrace.proofs.loop_steps import cut_like
 from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import LAST_CONNECTION, Answered
@@ -149,6 +150,7 @@ class LemmaProver:
         model = replace(self.model, source=loaded.source)
         # The ghosts change the variables and steps too. A lowered `network tcp` has none of these.
         if self.result.needs_lemma_file and LAST_CONNECTION not in model.params:
+            loaded = cut_like(self.model, loaded)
             model = replace(loaded, instances=model.instances, capacities=model.capacities)
             model = replace(model, has_whole_logs=self.model.has_whole_logs)
         return replace(model, properties=(*self.model.properties, *lemmas))

@@ -29,6 +29,7 @@ from spectrace.core.interface.spec import (
     without_assignments,
 )
 from spectrace.proofs.lemmas.sizes import MAGNITUDE, MAX_MAGNITUDE, SizeChooser, list_literals
+from spectrace.proofs.loop_steps import cut_like
 
 MAX_GAP = 2  # between the small numbers, so that one value lies strictly between two
 LARGE = 12  # walks seldom count further, so a spec with a larger number is searched in a copy first
@@ -105,7 +106,7 @@ def _replace_in(given: Instance, images: dict[int, int]) -> Iterator[Copy]:
     model = given.model
     with suppress(SpecErrors, BindError):
         copy = load_model(replace(model.source, text=replace_numbers(model.source.text, images)))
-        copy = replace(copy, instances=model.instances, quorums=model.quorums)
+        copy = replace(cut_like(model, copy), instances=model.instances, quorums=model.quorums)
         yield bind(copy, given.name, given.sizes), {x: real for real, x in images.items()}
 
 

@@ -26,6 +26,7 @@ DEADLOCK = "deadlock"  # all actions are disabled
 POSSIBLE = "possible"  # an action is enabled; the only query that should be satisfiable
 
 STEP_BOUND = "the bound of steps"  # the name of a bound with primes, which is not a property
+ROUND = "loop at line "  # begins the name of the step that a round is (../loop_steps.py)
 LAST_CONNECTION = "last connection"  # the parameter that a lowered `network tcp` has (../tcp.py)
 MISS, DROP = "miss a connection of ", "drop the unread "  # begin the names of the steps it adds
 
@@ -140,5 +141,5 @@ def make_plan(program: Program, deadlock: bool) -> ProofPlan:
 
 
 def is_added_step(name: str) -> bool:
-    """Is this the name of a step that only the lowered spec of tcp.py has?"""
-    return name.rpartition(": ")[2].startswith((MISS, DROP))
+    """Is this the name of a step that only the spec of tcp.py or loop_steps.py has?"""
+    return name.rpartition(": ")[2].startswith((MISS, DROP, ROUND))

@@ -27,6 +27,7 @@ from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Source, Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.actions.bodies import ActionReader
+from spectrace.core.spec.language.actions.frames import list_frames
 from spectrace.core.spec.language.actions.results import desugar_results
 from spectrace.core.spec.language.actions.steps import desugar_awaits, desugar_steps, steps_by_span
 from spectrace.core.spec.language.composition.imports import Imports, Read, read_file
@@ -62,6 +63,7 @@ from spectrace.core.spec.typed.capacities import OpenSize
 from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.subtyping import has_unknown
 from spectrace.core.spec.typed.temporal import join_conditions
+from spectrace.core.spec.typed.traversal import reads
 from spectrace.core.spec.typed.types import BOOL, INT, Enum, Int, Set, Sort, Type
 from spectrace.core.spec.typed.uses import walk_with_definitions
 
@@ -213,7 +215,13 @@ class Loader:
             self.report.at = d.decl.span
             check_definition(make_checker(self.types, "def"), d)
         self.bodies.read(self.tree)
-        properties, terminal = self._properties()
+        variables |= self.bodies.locals.variables
+        processes = {p.name: self._process(p) for p in names.processes.values()}
+        frames = list_frames(self.bodies.actions, processes, variables)
+        in_frames = {v.name: v for frame in frames for v in frame.variables.values()}
+        properties, terminal = self._properties(in_frames)
+        named = set().union(*(reads(p.expr) for p in properties))
+        variables |= {name: v for name, v in in_frames.items() if name in named}
         assumes = tuple(self._assumes())
         sorts = tuple(symbol.name for symbol in names.symbols.values() if symbol.kind == "sort")
         temporal = self._temporal()
@@ -249,17 +257,8 @@ class Loader:
             types=dict(names.types),
             network=network,
             messages=messages,
-            vars=variables | self.bodies.locals.variables,
-            processes={
-                p.name: m.ProcessDecl(
-                    p.name,
-                    p.ident,
-                    self.bodies.restarts.get(p.name, ()),
-                    tuple(self.bodies.dialled.get(p.name, ())),
-                    span=p.decl.span,
-                )
-                for p in names.processes.values()
-            },
+            vars=variables,
+            processes=processes,
             actions=tuple(self.bodies.actions),
             defs={d.key: _make_definition(d) for d in names.all_defs()} | quorum_defs,
             quorums=quorums,
@@ -327,6 +326,11 @@ class Loader:
             counter=d.span in self.names.steps,  # the program counter of a `steps` block
             span=d.name.span,
         )
+
+    def _process(self, p: Process) -> m.ProcessDecl:
+        dials = tuple(self.bodies.dialled.get(p.name, ()))
+        restart = self.bodies.restarts.get(p.name, ())
+        return m.ProcessDecl(p.name, p.ident, restart, dials, span=p.decl.span)
 
     def _quorums(self) -> tuple[dict[str, m.Quorum], dict[str, m.Def]]:
         """Returns the families of quorums, and the definition of each as a set, both by name."""
@@ -424,7 +428,7 @@ class Loader:
         """The process that has imported a declaration."""
         return self.names.processes.get(self.imports.owners.get(d.span, ""))
 
-    def _properties(self) -> tuple[list[m.Property], ir.Expr | None]:
+    def _properties(self, frames: dict[str, m.VarDecl]) -> tuple[list[m.Property], ir.Expr | None]:
         """Returns the properties of states and steps, and the `terminal` condition if there is
         one."""
         properties = []
@@ -432,6 +436,7 @@ class Loader:
         for p in (p for p in each(self.tree, s.PropertyDecl) if p.kind != "recoverable"):
             self.report.at = p.name.span if p.name else p.expr.span
             infer = make_checker(self.types, "step" if p.kind == "step" else "property")
+            infer.scope.frames = frames if p.kind == "lemma" else {}
             expr = infer.boolean(
                 p.expr, f"the {p.kind} `{p.name.name}`" if p.name else "`terminal`"
             )

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import field
 
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language.names import Footprint, Process, Variable
 from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.model import VarDecl
 from spectrace.core.spec.typed.types import Set, Type, Unknown
 
 LET_NAME = "the name"  # the `what` of a name that `let` binds
@@ -50,6 +52,7 @@ class Scope:
     conversions: int = (
         0  # how often an untested option has stood for its value, or a value for its truth
     )
+    frames: Mapping[str, VarDecl] = field(default_factory=dict)  # in a lemma (actions/frames.py)
     is_handler: bool = False  # is it the body of a handler, which has a `connection`?
     broken: str | None = None  # in `on disconnect(P)`, the process P
     origin: tuple[Process, ir.Expr | None] | None = None  # the sender of that handler's message

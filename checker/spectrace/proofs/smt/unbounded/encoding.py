@@ -549,6 +549,15 @@ def list_temporal_conditions(
             yield refinement.name, list(refinement.mapping.values())
 
 
+def list_other_conditions(model: Model, decl: InstanceDecl) -> Iterator[Property]:
+    """Yields these as properties, of which a proof only shows that they can be evaluated."""
+    for name, exprs in list_temporal_conditions(model, decl):
+        whole: ir.Expr = ir.Const(types.BOOL, True)
+        for expr in exprs:
+            whole = ir.Let(types.BOOL, "#value", expr, whole)
+        yield Property("reachable", name, whole)
+
+
 def _conditions(temporal: Temporal) -> ir.Expr:
     """An expression that has an error wherever a condition of a temporal property has one."""
     expr = temporal.first

@@ -93,6 +93,7 @@ class SymbolicLoops(Writer):
     def _for_all(self, s: ir.ForAll, path: ActionPath) -> ActionPath:
         """Runs the statements of the body in order, each for all elements at once."""
         refuse_reading_sent(self.model, s)
+        refuse_shared_targets(self.model, (s,))
         once = Iterations({}, when=lambda _: TRUE, env=lambda _: path.env)
         return self._run_loop_body((s,), once, path)
 
@@ -198,11 +199,6 @@ class SymbolicLoops(Writer):
         change = without_fit(s.value)
         assert isinstance(change, ir.Apply)
         _, index, *value = change.args
-        if not set(loop.variables) <= set(map(_local_name, (*s.path, index))):
-            raise NotEncodable(
-                "a `for` whose iterations change one entry of a dictionary",
-                "assign it once, outside the `for`, with a comprehension",
-            )
 
         def is_defined(env: Env) -> Formula:
             return both(here.defined(s.value, env), here.expression_fits(target_type, s.value, env))
@@ -245,17 +241,8 @@ class SymbolicLoops(Writer):
         here = self._here(path)
         t = self.model.vars[s.var].type
         target_type = type_at(t, s.path)
-        if isinstance(target_type, types.Option):
-            raise NotEncodable(
-                "a `for` whose iterations change one optional value",
-                "assign it once, outside the `for`, with a comprehension",
-            )
         change = without_fit(s.value)
-        if not (isinstance(change, ir.Apply) and change.op in ("union", "diff")):
-            raise NotEncodable(
-                "a `for` that adds to a number",
-                "add once, outside the `for`: `n += sum(… for x in …)` or `n += len({…})`",
-            )
+        assert isinstance(change, ir.Apply)
         operand = change.args[1]
         elem = target_type.elem  # type: ignore[attr-defined]
 
@@ -340,6 +327,31 @@ def refuse_reading_sent(model: Model, s: ir.For) -> None:
                 "do the test before the `for`, and bind its result with `let`",
                 x,
             )
+
+
+def refuse_shared_targets(model: Model, body: tuple[ir.Stmt, ...], *names: str) -> None:
+    """Refuses bodies in which several iterations change one value, unless that is a set.
+
+    names: the variables of the loops around the body.
+    """
+    for s in body:
+        if isinstance(s, ir.IfStmt):
+            refuse_shared_targets(model, (*s.then, *s.orelse), *names)
+        elif isinstance(s, ir.For):
+            refuse_shared_targets(model, s.body, *names, s.name)
+        elif isinstance(s, ir.Assign) and (shared := set(names) - set(map(_local_name, s.path))):
+            t, change = type_at(model.vars[s.var].type, s.path), without_fit(s.value)
+            once = "assign it once, outside the `for`, with a comprehension"
+            if types.is_dict(t):
+                assert isinstance(change, ir.Apply)
+                if shared != {_local_name(change.args[1])}:
+                    text = "a `for` whose iterations change one entry of a dictionary"
+                    raise NotEncodable(text, once, s)
+            elif isinstance(t, types.Option):
+                raise NotEncodable("a `for` whose iterations change one optional value", once, s)
+            elif getattr(change, "op", "") not in ("union", "diff"):
+                hint = "add once, outside the `for`: `n += sum(… for x in …)` or `n += len({…})`"
+                raise NotEncodable("a `for` that adds to a number", hint, s)
 
 
 def _map_cells(

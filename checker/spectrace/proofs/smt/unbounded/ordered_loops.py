@@ -7,7 +7,8 @@ Such a proof keeps no order of messages, so sends commute. Appends become one co
             log += [q[i]]               if q[i] > 0
             send M(q[i])                    send M(q[i])
 
-That is equivalent if no round reads what another appends or sends. Any other loop is refused.
+That is equivalent if no round reads what another appends or sends. Any other loop is refused here,
+and a proof for any size takes its rounds as steps (../../loop_steps.py).
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from spectrace.core.interface.spec import (
     FALSE,
     TRUE,
     Model,
-    OpenSize,
+    frames,
     fresh_name,
     ir,
     rewrite_statements,
@@ -28,7 +29,11 @@ from spectrace.core.interface.spec import (
     walk_with_definitions,
     without_assignments,
 )
-from spectrace.proofs.smt.unbounded.loops import refuse_reading_sent, without_fit
+from spectrace.proofs.smt.unbounded.loops import (
+    refuse_reading_sent,
+    refuse_shared_targets,
+    without_fit,
+)
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
 Block = tuple[ir.Stmt, ...]
@@ -40,6 +45,17 @@ def has_order(loop: ir.For) -> bool:
     return any(isinstance(s, ir.Loop | ir.SetFlag) for s in statements((loop,)))
 
 
+def needs_rounds(model: Model, loop: ir.For) -> bool:
+    """Has a loop an order as it is written, and can it not be run at once?"""
+    ranges = (frames.find_bounds(s) for s in statements((loop,)) if isinstance(s, ir.For))
+    try:
+        refuse_reading_sent(model, loop)
+        refuse_shared_targets(model, remove_order(model, (loop,)))
+    except NotEncodable:
+        return has_order(loop) or any(ranges)
+    return False
+
+
 def remove_order(model: Model, body: Block) -> Block:
     """Returns equivalent statements without a Loop. Raises NotEncodable."""
     out: list[ir.Stmt] = []
@@ -47,7 +63,7 @@ def remove_order(model: Model, body: Block) -> Block:
         if isinstance(s, ir.IfStmt):
             s = replace(s, then=remove_order(model, s.then), orelse=remove_order(model, s.orelse))
         elif isinstance(s, ir.For):
-            if any(isinstance(x, OpenSize) for x in walk_with_definitions(model, s.domain)):
+            if frames.is_while(s):
                 raise NotEncodable("a `while`", "take each of its rounds in a step of its own", s)
             if any(isinstance(x, ir.SetFlag) for x in statements(s.body)):
                 raise _refuse(s, "has this `break`, `continue` or `return`")

@@ -182,7 +182,7 @@ class StoredLocals:
             )
             self.names.report.error("E307", text, at)
         place = f"{self.names.source.name}:{at.line}:{at.column}"
-        cell = _open_sizes(with_blank(local.cell), (f"{place}.{i}" for i in count()))
+        cell = open_sizes(with_blank(local.cell), (f"{place}.{i}" for i in count()))
         whole = types.MapOf(process.ident, cell) if process and process.ident else cell
         owner = process.name if process else None
         self.variables[key] = m.VarDecl(
@@ -192,15 +192,15 @@ class StoredLocals:
         return self.names.by_key[key]
 
 
-def _open_sizes(t: types.Type, places: Iterator[str]) -> types.Type:
-    """The type with an inferred capacity for each size."""
+def open_sizes(t: types.Type, places: Iterator[str]) -> types.Type:
+    """The type with an inferred capacity for each size that it leaves out."""
     match t:
-        case types.Int():
+        case types.Int() if None in (t.lo, t.hi):
             place = next(places)
             low, high = (OpenSize(types.INT, x + place) for x in (LOWER_PREFIX, UPPER_PREFIX))
             return types.Int(low, high)
-        case types.Seq() | types.BagOf():
-            return type(t)(_open_sizes(t.elem, places), OpenSize(types.INT, next(places)))
+        case types.Seq() | types.BagOf() if t.cap is None:
+            return type(t)(open_sizes(t.elem, places), OpenSize(types.INT, next(places)))
         case types.MapOf():
-            return types.MapOf(t.key, _open_sizes(t.val, places))
-    return t if _is_declared(t) else types.rebuild(t, lambda part: _open_sizes(part, places))
+            return types.MapOf(t.key, open_sizes(t.val, places))
+    return t if _is_declared(t) else types.rebuild(t, lambda part: open_sizes(part, places))

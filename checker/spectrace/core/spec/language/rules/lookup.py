@@ -272,6 +272,8 @@ def check_member(checker: TypeChecker, e: s.Member) -> ir.Expr:
     if enum and s.chain(e.base) == [enum.name]:  # `Role.leader`
         checker.names.use(enum.name, e.base.place)
         return check_global(checker, s.Name(e.span, e.name.name, inside=e.name.span))
+    if in_frame := _read_frame(checker, e):
+        return in_frame
     base = checker.present(checker.expr(e.base))
     t = base.type
     if isinstance(t, Record) and e.name.name in dict(t.fields):
@@ -284,6 +286,18 @@ def check_member(checker: TypeChecker, e: s.Member) -> ir.Expr:
             "shape_field", [base], e, [e.base], e.name.name, label=f"`.{e.name.name}`"
         )
     report_missing_field(checker, t, e.name, checker.text(e.base))
+    return checker.placeholder(e.span)
+
+
+def _read_frame(checker: TypeChecker, e: s.Member) -> ir.Expr | None:
+    """In a lemma, `A.x` for a step A with a loop (actions/frames.py). None for any other text."""
+    step = e.base.name if isinstance(e.base, s.Name) else ""
+    own = [x.partition(".")[2] for x in checker.scope.frames if x.startswith(f"{step}.")]
+    if not own or step in checker.scope.locals or step in checker.names.defs:
+        return None
+    if v := checker.scope.frames.get(f"{step}.{e.name.name}"):
+        return ir.Read(v.type, v.name, span=e.span)
+    checker.report.unknown("E203", "local", e.name, own, f"one of {', '.join(own)}", step)
     return checker.placeholder(e.span)
 
 

@@ -37,6 +37,8 @@ class AxiomatizedFunction:
     prefix: str  # of their names
     axioms: list[Any] = field(default_factory=list)
     results: Any = None  # for a recursive definition, its functions (recursion.py)
+    # Axioms that relate it to another group, by its prefix. A query gets them if it uses both.
+    links: dict[str, list[Any]] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -73,6 +75,7 @@ class Definitions:
 
     def __init__(self) -> None:
         self._by_key: dict[Any, AxiomatizedFunction] = {}
+        self.filters: list[Any] = []  # those of sequences so far (theories/arranging.py)
 
     def declare(self, key: Any) -> AxiomatizedFunction:
         """The group of functions with this key, which is created on first use."""
@@ -105,6 +108,10 @@ class Definitions:
                 if any(name.startswith(prefix) for name in mentioned):
                     formulas += unused.pop(prefix).axioms
             axioms += formulas
+        for definition in (x for x in self._by_key.values() if x.prefix not in unused):
+            axioms += [
+                x for other, xs in definition.links.items() if other not in unused for x in xs
+            ]
         return axioms
 
     def recursive_axiom_ids(self) -> set[int]:

@@ -14,11 +14,13 @@ negated (../terms/formula.py).
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any
+from dataclasses import replace
+from typing import Any, NamedTuple
 
 import z3
 
 from spectrace.core.interface.spec import types
+from spectrace.proofs.smt.unbounded.terms.definitions import FunctionFamily
 from spectrace.proofs.smt.unbounded.terms.formula import (
     Formula,
     fresh_const,
@@ -84,9 +86,47 @@ def filter_sequence(
     last = family.function("last")(j)  # the last position before j that is kept, if any
     last_is_kept = z3.substitute(kept, (i, last))
     family.axiom([j], [j >= 0, rank(j) > 0], last >= rank(j) - 1, last < j, last_is_kept)
+    if family.is_new:
+        theory.definitions.filters.append(own := _Filter(family, i, kept))
+        for other in theory.definitions.filters:
+            if other is not own or family.enclosing:
+                family.definition.links[other.family.definition.prefix] = _compare(own, other)
 
     length = theory.with_term(position(theory, sequence.length), lambda n: Term(rank(n)))
     return SymbolicSequence(sequence.elem, length, lambda x: sequence.at(source(x)))
+
+
+class _Filter(NamedTuple):
+    family: FunctionFamily
+    position: Any
+    kept: Any  # the condition on that position
+
+
+def _compare(first: _Filter, second: _Filter) -> list[Any]:
+    """Returns the axioms that two filters agree as far as their conditions do.
+
+    The solver would need induction for that. `split` is the first position at which the conditions
+    differ, or negative if there is none. The filters may be one, for other enclosing variables.
+    """
+    copies = [fresh_const(x.sort()) for x in second.family.enclosing]
+    renamed = zip(second.family.enclosing, copies, strict=True)
+    a, b = first.family, replace(second.family, enclosing=copies)
+    both = replace(a, enclosing=[*a.enclosing, *copies])
+    split = both.function(f"split {b.definition.prefix}", 0)()
+    one = z3.substitute(first.kept, (first.position, split))
+    other = z3.substitute(second.kept, (second.position, split), *renamed)
+    differ = z3.Or(z3.And(one, z3.Not(other)), z3.And(z3.Not(one), other))
+    n, k = fresh_const(POSITION, "n"), fresh_const(POSITION, "k")
+    count, other_count = a.function("rank")(n), b.function("rank")(n)
+    source, other_source = a.function("source")(k), b.function("source")(k)
+    agree = z3.And(n >= 0, z3.Or(split < 0, n <= split))
+    counts = z3.And(z3.Implies(split >= 0, differ), z3.Implies(agree, count == other_count))
+    sources = z3.Implies(z3.And(agree, k >= 0, k < count), source == other_source)
+    triggers = [z3.MultiPattern(count, other_count, x) for x in (source, other_source)]
+    return [
+        z3.ForAll([*both.enclosing, n], counts, patterns=[z3.MultiPattern(count, other_count)]),
+        z3.ForAll([*both.enclosing, n, k], sources, patterns=triggers),
+    ]
 
 
 def sort_sequence(theory: Theory, sequence: SymbolicSequence) -> SymbolicSequence:
