@@ -8,7 +8,6 @@ param size: int = 2
 network {network}
 message Item(n: 0..2)
 message List(items: seq[0..2, 2])
-record Pair(left: 0..2, right: bool)
 ghost count: 0..2 = 0
 {kind}
     {keeps} a: 0..2 = 0
@@ -26,6 +25,17 @@ ghost count: 0..2 = 0
             if item == k
                 return j
         return 2
+    def halve(k: int) -> int
+        let left, times = k, 0
+        while left > 1
+            left, times = left // 2, times + 1
+        return times
+    def pick(one: Node, k: int) -> Node
+        let best = one
+        for j in range(k)
+            if last != none and j == b
+                best := last
+        return best
     action Run(p: 0..1, who: Node)
 {run}
     on List(items)
@@ -65,7 +75,8 @@ class Writer:
 
     def number(self, names):
         x, y = (self.random.choice([*names, *names, "a", "b", "len(q)", "1"]) for _ in "xy")
-        return self.random.choice([x, x, f"({x} + {y})", f"({x} + 1)"] * 4 + [f"find({x})"])
+        calls = [f"find({x})", f"halve({x} + find({y}))", f"(halve({x}) if {y} > 0 else 1)"]
+        return self.random.choice([x, x, f"({x} + {y})", f"({x} + 1)"] * 8 + calls)
 
     def test(self, names):
         x, y = self.number(names), self.number(names)
@@ -110,7 +121,11 @@ class Writer:
             [f"bump({x})"],
             ["count := (count + 1) % 3"],
         ]
-        return pick(others + [["last := who if last == none else none"]] * self.has_who)
+        return pick(
+            others
+            + [["last := who if last == none else none"], [f"last := pick(who, {x})"]]
+            * self.has_who
+        )
 
     def loop(self, names, changed, depth):
         name, x, y = self.name(), self.number(names), self.number(names)
@@ -134,7 +149,7 @@ def write_spec(seed):
     """Returns the text of a spec, which the front end may refuse."""
     random = Random(seed)
     is_single = random.random() < 0.4
-    network = random.choice(["set", "set", "bag"])
+    network = random.choice(["set", "set", "bag", "fifo"])
 
     def write(names, has_who=False, is_wanted=True):
         lines = Writer(random, has_who).block(names, [], 2, False, "loop") if is_wanted else []

@@ -1,5 +1,6 @@
 """The rounds of random loops, taken as steps, are compared with the steps of the spec itself."""
 
+import re
 from dataclasses import replace
 from random import Random
 
@@ -48,7 +49,8 @@ def list_ends(instance, actions, state):
         if outcome.state is None:
             yield ERROR
         elif has_paused(instance.model, outcome.state):
-            assert all(x is True for x in judge(instance, state, outcome.state))
+            *claims, invariant = judge(instance, state, outcome.state)
+            assert all(claims) and (invariant or not judge(instance, state, state)[-1])
             others = (x for x in instance.actions if x not in rounds)
             assert not any(any(successors(instance, x, outcome.state)) for x in others)
             yield from list_ends(instance, rounds, outcome.state)
@@ -87,7 +89,8 @@ def test_the_rounds_of_a_step_end_in_its_states_and_errors(seeds):
 @pytest.mark.parametrize("seeds", split_seeds(10, 20, in_ci=3), ids=str)
 def test_the_formulas_allow_the_rounds(seeds):
     for seed in seeds:
-        proof, _ = prepare(spectrace.bind(load(seed)[0]), Settings())
+        text = re.sub("invariant .*", "", load(seed)[0])  # the audit assumes that it is true
+        proof, _ = prepare(spectrace.bind(text), Settings())
         auditor = EncodingAuditor(proof, 3_000_000, 0, None)
         auditor.run()  # raises if a step is excluded
         assert auditor.summary.steps

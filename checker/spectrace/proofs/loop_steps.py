@@ -46,6 +46,7 @@ from spectrace.core.interface.spec import (
     rewrite,
     rewrite_statements,
     statements,
+    subst,
     types,
     walk_with_definitions,
 )
@@ -60,13 +61,17 @@ Scope = dict[str, ir.Expr]  # the value of each local, by its key
 ONE = ir.Const(types.INT, 1)
 
 
+def needs_cut(model: Model, decl: InstanceDecl) -> bool:
+    """Has the spec a loop that the encoding refuses, or whose head a lemma names?"""
+    return not list_flags(model) and any(_list_cut(model, decl, ()))
+
+
 def cut_loops(model: Model, decl: InstanceDecl, suspended: Container[str] = ()) -> Model:
-    """Returns the model with steps for rounds, or itself if it needs none. Raises NotEncodable.
+    """Returns the model with steps for the rounds of such loops. Raises NotEncodable.
 
     suspended: the lemmas to claim only in idle states.
     """
-    steps = [] if list_flags(model) else list(_list_cut(model, decl, ()))
-    return _Lowering(model, decl, steps, suspended).lower() if steps else model
+    return _Lowering(model, decl, list(_list_cut(model, decl, ())), suspended).lower()
 
 
 def cut_like(lowered: Model, loaded: Model) -> Model:
@@ -80,7 +85,7 @@ def cut_like(lowered: Model, loaded: Model) -> Model:
 def _list_cut(model: Model, decl: InstanceDecl, flags: Collection[str]) -> Iterator[_CutStep]:
     """flags: if not empty, those of the only loops to cut."""
     lemmas = [x.expr for x in model.properties if x.kind == "lemma"]
-    for frame in frames.list_frames(model.actions, model.processes, model.vars):
+    for frame in frames.list_frames(model.actions, model.processes, model.vars, model.defs):
         step = _CutStep(model, decl, frame, {*flags, *_list_reads(model, *lemmas)}, not flags)
         if step.loops and (frame.step.name != frames.RESTART or _can_cut_restart(step, decl)):
             yield step
@@ -149,7 +154,7 @@ class _CutStep:
         named: set[str],
         is_choosing: bool,
     ) -> None:
-        self.model, self.action, self.own = model, frame.step, frame.own
+        self.model, self.decl, self.action, self.own = model, decl, frame.step, frame.own
         self.variables = {
             key: replace(model.vars.get(x.name, x), local="#" in x.name)
             for key, x in frame.variables.items()
@@ -173,6 +178,9 @@ class _CutStep:
                 is_named = any(frames.LOOPING + x.name in self.used for x in inner)
                 if is_named or (self.is_choosing and needs_rounds(self.model, s)):
                     yield from (s, *self._choose_loops(s.body))
+
+    def _is_cut(self, s: ir.Stmt) -> bool:
+        return isinstance(s, ir.For) and any(s.name == x.name for x in self.loops)
 
     def touches(self, node: ir.Node) -> bool:
         """May the value of a part of an expression differ between two rounds?"""
@@ -226,7 +234,7 @@ class _CutStep:
             if isinstance(s, ir.IfStmt):
                 yield from self._list_live(s.then, scope, after)
                 yield from self._list_live(s.orelse, scope, after)
-            elif isinstance(s, ir.For) and s in self.loops:
+            elif isinstance(s, ir.For) and self._is_cut(s):
                 counters, stop = self._start(s)
                 after |= _list_free(_strip_counter(s)) | free_names(stop)
                 yield from (*counters, *(scope & after))
@@ -249,7 +257,7 @@ class _CutStep:
         """Returns a block followed by `after`, where each path ends at its first pause."""
         for i, s in enumerate(body):
             scope = scope | {key: ir.Local(t, key) for key, t in frames.list_bound(s).items()}
-            if any(x in self.loops for x in statements((s,))):
+            if any(map(self._is_cut, statements((s,)))):
                 rest = self._translate(body[i + 1 :], scope, after)
                 if isinstance(s, ir.For):
                     return (*body[:i], *self._cut(s, scope, rest))
@@ -313,10 +321,23 @@ class _CutStep:
             yield self._write(
                 key, first.body if self.own and isinstance(first, ir.Mapping) else first
             )
+        yield from self._recall_message()
         # A jump skips every loop in its region, and ends those that it is in. So at a pause, each
         # flag that will still be read is false.
         flags = {x.name for x in statements(body) if isinstance(x, ir.SetFlag)} | _list_free(body)
         yield from (ir.SetFlag(x, False) for x in sorted(flags) if x.endswith(ir.FLAG))
+
+    def _recall_message(self) -> Iterator[ir.Stmt]:
+        """A set network keeps a handler's message, so lemmas about that apply to its locals."""
+        receive, given = self.action.receive, frames.list_given(self.action)
+        may_be_forged = any(x.kind == "byzantine" for x in self.decl.faults)
+        if receive and self.model.network.kind == "set" and not may_be_forged:
+            *fields, sender = (
+                ir.Local(given[x], x) if x in self.used else None
+                for x in (*receive.fields, receive.sender or "")
+            )
+            to = self.own[0] if self.own and self.model.messages[receive.message].to else None
+            yield ir.Require(ir.Sent(types.BOOL, receive.message, tuple(fields), to, sender))
 
     def _rename(self, body: Block) -> Block:
         """Moves the locals that were variables already into the frame, where a lemma sees them."""
@@ -371,7 +392,8 @@ def _strip_counter(loop: ir.For) -> Block:
     """The body of a loop. A `while` loses its check of the number of rounds."""
     if not frames.is_while(loop):
         return loop.body
-    return rewrite_statements(loop.body, lambda s: [] if loop.name in _list_free((s,)) else [s])
+    body = map_block(loop.body, partial(rewrite, f=frames.drop_limit))
+    return map_block(body, lambda e: subst(e, {loop.name: ONE}))
 
 
 class _Lowering:

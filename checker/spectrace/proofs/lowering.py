@@ -22,10 +22,12 @@ from spectrace.core.interface.spec import (
     statements,
 )
 from spectrace.proofs.lemmas.result import FoundLemmas
-from spectrace.proofs.loop_steps import cut_loops, has_paused, list_flags, names_frame
-from spectrace.proofs.proof import Proof, Settings
+from spectrace.proofs.loop_steps import cut_loops, has_paused, list_flags, names_frame, needs_cut
+from spectrace.proofs.proof import Proof, Settings, find_switches
 from spectrace.proofs.sampling import sample_traces
 from spectrace.proofs.smt.plan import ROUND
+from spectrace.proofs.smt.unbounded.induction import encode
+from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 from spectrace.proofs.tcp import lower_tcp
 from spectrace.proofs.tcp_failures import confirm_on_original, describe_connections, explain_tcp
 
@@ -37,13 +39,24 @@ def lower_for_any_size(instance: Instance) -> Instance:
     instance = lower_tcp(instance)
     model = instance.model
     decl = model.instances.get(instance.name, InstanceDecl(instance.name))
-    if (cut := cut_loops(model, decl)) is model:
+    if not needs_cut(model, decl) or _is_switched_off(instance, decl):
         return instance
-    if suspended := _list_suspended(
-        bind(replace(cut, capacities=UNLIMITED_CAPACITIES), instance.name, instance.sizes)
-    ):
-        cut = cut_loops(model, decl, suspended=suspended)
+    cut = cut_loops(model, decl)
+    roomy = bind(replace(cut, capacities=UNLIMITED_CAPACITIES), instance.name, instance.sizes)
+    if suspended := _list_suspended(roomy):
+        cut = cut_loops(model, decl, suspended)
     return bind(cut, instance.name, instance.sizes)
+
+
+def _is_switched_off(instance: Instance, decl: InstanceDecl) -> bool:
+    """Do parameters keep the encoding from all loops that need steps, and does no lemma ask?"""
+    with suppress(NotEncodable):
+        if (switches := find_switches(instance)) and not any(
+            map(frames.is_flag, instance.model.vars)
+        ):
+            encode(instance.model, decl, switches)
+            return True
+    return False
 
 
 def _list_suspended(cut: Instance) -> set[str]:

@@ -150,6 +150,7 @@ if TYPE_CHECKING:
         rewrite_statements,
         split_conjuncts,
         statements,
+        subst,
         without_assignments,
     )
     from spectrace.core.spec.typed.uses import walk_with_definitions

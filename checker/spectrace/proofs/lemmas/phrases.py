@@ -31,10 +31,16 @@ from spectrace.core.interface.spec import (
     types,
     walk_with_definitions,
 )
-from spectrace.proofs.lemmas.conditions import find_conditions, find_constant_conditions, to_pattern
+from spectrace.proofs.lemmas.conditions import (
+    find_conditions,
+    find_constant_conditions,
+    get_text,
+    to_pattern,
+)
 from spectrace.proofs.lemmas.patterns import Expression, Pattern, slot_text, type_check, type_text
 from spectrace.proofs.lemmas.terms import INSTANCE, UNDEFINED, Operator
 from spectrace.proofs.lemmas.variables import name_entry
+from spectrace.proofs.loop_steps import list_flags
 from spectrace.proofs.smt.expr import FiniteExpressions
 from spectrace.proofs.smt.terms import Sym
 
@@ -68,7 +74,7 @@ def list_phrases(model: Model) -> list[Expression]:
     patterns |= dict.fromkeys(x for pattern in patterns for x in _open_variable(model, pattern))
     usable = sorted(filter(_has_few_slots, patterns), key=lambda x: len(x.text))
     given = *_list_calls(model), *find_constant_conditions(model), *_list_byzantine(model)
-    given += tuple(_list_keys(model))
+    given += (*_list_keys(model), *_list_claims(model))
     return type_check(model, list(dict.fromkeys([*given, *usable[:MAX_PHRASES]])))
 
 
@@ -100,6 +106,14 @@ def _list_keys(model: Model) -> Iterator[Pattern]:
                 pattern = to_pattern(model, key if is_computed else node, None)
                 if pattern and len(pattern.slots) <= 1 and not is_known:
                     yield pattern
+
+
+def _list_claims(model: Model) -> Iterator[Pattern]:
+    """Yields each invariant that a loop suspends (../loop_steps.py), as most rounds preserve it."""
+    flags = set(list_flags(model))
+    for prop in (x for x in model.properties if x.kind == "invariant"):
+        if prop.expr.span and reads(prop.expr) & flags:
+            yield Pattern(f"({get_text(model, prop.expr.span)})")
 
 
 def _list_byzantine(model: Model) -> Iterator[Pattern]:

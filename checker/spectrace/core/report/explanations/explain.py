@@ -34,6 +34,7 @@ from spectrace.core.report.explanations.reasons import (
     Reason,
     snippet,
 )
+from spectrace.core.spec.language.actions.frames import is_flag
 from spectrace.core.spec.semantics.bounds import describes_cut
 from spectrace.core.spec.semantics.interpreter import (
     Env,
@@ -168,8 +169,7 @@ class Explainer:
                 self._add_parts(reason, e.value, truth, context)
             case ir.Apply(op="not") if e.args[0].span != e.span:  # otherwise it is `x not in S`
                 self._add_parts(reason, e.args[0], not truth, context)
-            case ir.If() if e.span is None and any(map(describes_cut, reads(e.cond))):
-                # This generated test of the instance's state constraint is not shown to the user.
+            case ir.If() if _has_generated_test(e):
                 branch = e.then if context.evaluate(e.cond) else e.orelse
                 self._add_parts(reason, branch, truth, context)
             case ir.If() if not _is_membership(e):
@@ -359,6 +359,13 @@ def _deciding_parts(e: ir.If, cond: bool, truth: bool) -> list[tuple[ir.Expr, bo
 def _is_membership(e: ir.Expr) -> bool:
     """Whether this is `x in S`, in the form it has if x may be outside the element type."""
     return isinstance(e, ir.If) and isinstance(e.cond, ir.Apply) and e.cond.op == "fits"
+
+
+def _has_generated_test(e: ir.If) -> bool:
+    """Does it test the instance's state constraint, or whether a proof is within a loop?"""
+    if e.cond.span is None and any(map(is_flag, reads(e.cond))):
+        return True
+    return e.span is None and any(map(describes_cut, reads(e.cond)))
 
 
 def _is_primed(e: ir.Expr) -> bool:

@@ -19,6 +19,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
+from functools import cache
 from pathlib import Path, PurePath
 
 from spectrace.core.base import spec_files
@@ -217,11 +218,12 @@ class Loader:
         self.bodies.read(self.tree)
         variables |= self.bodies.locals.variables
         processes = {p.name: self._process(p) for p in names.processes.values()}
-        frames = list_frames(self.bodies.actions, processes, variables)
-        in_frames = {v.name: v for frame in frames for v in frame.variables.values()}
-        properties, terminal = self._properties(in_frames)
-        named = set().union(*(reads(p.expr) for p in properties))
-        variables |= {name: v for name, v in in_frames.items() if name in named}
+        defs = {d.key: _make_definition(d) for d in names.all_defs()} | quorum_defs
+        frames = list_frames(self.bodies.actions, processes, variables, defs)
+        list_named = cache(lambda: {v.name: v for x in frames for v in x.variables.values()})
+        properties, terminal = self._properties(list_named)
+        read = (name for p in properties if p.kind == "lemma" for name in sorted(reads(p.expr)))
+        variables |= {name: list_named()[name] for name in read if name not in variables}
         assumes = tuple(self._assumes())
         sorts = tuple(symbol.name for symbol in names.symbols.values() if symbol.kind == "sort")
         temporal = self._temporal()
@@ -260,7 +262,7 @@ class Loader:
             vars=variables,
             processes=processes,
             actions=tuple(self.bodies.actions),
-            defs={d.key: _make_definition(d) for d in names.all_defs()} | quorum_defs,
+            defs=defs,
             quorums=quorums,
             properties=tuple(properties),
             assumes=assumes,
@@ -428,7 +430,9 @@ class Loader:
         """The process that has imported a declaration."""
         return self.names.processes.get(self.imports.owners.get(d.span, ""))
 
-    def _properties(self, frames: dict[str, m.VarDecl]) -> tuple[list[m.Property], ir.Expr | None]:
+    def _properties(
+        self, frames: Callable[[], dict[str, m.VarDecl]]
+    ) -> tuple[list[m.Property], ir.Expr | None]:
         """Returns the properties of states and steps, and the `terminal` condition if there is
         one."""
         properties = []
@@ -436,7 +440,7 @@ class Loader:
         for p in (p for p in each(self.tree, s.PropertyDecl) if p.kind != "recoverable"):
             self.report.at = p.name.span if p.name else p.expr.span
             infer = make_checker(self.types, "step" if p.kind == "step" else "property")
-            infer.scope.frames = frames if p.kind == "lemma" else {}
+            infer.scope.frames = frames if p.kind == "lemma" else dict
             expr = infer.boolean(
                 p.expr, f"the {p.kind} `{p.name.name}`" if p.name else "`terminal`"
             )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable
 from dataclasses import field
 
 from spectrace.core.base.fast_dataclass import dataclass
@@ -52,7 +52,7 @@ class Scope:
     conversions: int = (
         0  # how often an untested option has stood for its value, or a value for its truth
     )
-    frames: Mapping[str, VarDecl] = field(default_factory=dict)  # in a lemma (actions/frames.py)
+    frames: Callable[[], dict[str, VarDecl]] = dict  # what a lemma may name (actions/frames.py)
     is_handler: bool = False  # is it the body of a handler, which has a `connection`?
     broken: str | None = None  # in `on disconnect(P)`, the process P
     origin: tuple[Process, ir.Expr | None] | None = None  # the sender of that handler's message

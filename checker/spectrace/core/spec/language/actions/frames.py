@@ -18,6 +18,7 @@ from collections.abc import Container, Iterable, Iterator
 from itertools import chain, count
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
+from spectrace.core.spec.language.actions.hoisting import Hoisting
 from spectrace.core.spec.language.actions.variables import BLANKS, blank, open_sizes
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed import model as m
@@ -48,20 +49,30 @@ class Frame:
 
 
 def list_frames(
-    actions: Iterable[m.Action], processes: dict[str, m.ProcessDecl], declared: dict[str, m.VarDecl]
+    actions: Iterable[m.Action],
+    processes: dict[str, m.ProcessDecl],
+    declared: dict[str, m.VarDecl],
+    defs: dict[str, m.Def],
 ) -> Iterator[Frame]:
     """Yields the frame of each action and `on restart` that has a loop."""
     restarts = (m.Action(RESTART, (), x.on_restart, x.name) for x in processes.values())
-    taken = {*processes, *(x.name.rpartition(".")[2] for x in declared.values() if not x.local)}
+    stored = (x.name for x in declared.values() if not x.local)
+    taken = {x.rpartition(".")[2] for x in chain(processes, defs, stored)}
     for step in chain(actions, restarts):
+        # `on Put#2` gives `Put`, and so does the `Put` of a module.
+        name = re.split(r"[#(]", step.name)[0].replace(" ", ".").rpartition(".")[2]
+        name = _make_unique(name, taken)
+        ident = processes[step.process].ident if step.process else None
+        own = (ir.Local(ident, "self"),) if ident else ()
+        hoisting = Hoisting(defs, name, own)
+        step = replace(step, body=_inline_second_names(hoisting.rewrite(step.body)))
         if any(isinstance(x, ir.For) and x.span for x in statements(step.body)):
-            # `on Put#2` gives `Put`, and so does the `Put` of a module.
-            name = re.split(r"[#(]", step.name)[0].replace(" ", ".").rpartition(".")[2]
-            taken.add(name := _make_unique(name, taken))
-            ident = processes[step.process].ident if step.process else None
-            own = (ir.Local(ident, "self"),) if ident else ()
-            step = replace(step, body=_inline_second_names(step.body))
-            yield Frame(step, own, _declare_all(name, step, own, declared))
+            taken.add(name)
+            yield Frame(step, own, _declare_all(name, step, own, declared | hoisting.variables))
+
+
+def is_flag(variable: str) -> bool:
+    return variable.partition(".")[2].startswith("looping")
 
 
 def _make_unique(name: str, taken: Container[str]) -> str:
@@ -91,10 +102,15 @@ def _inline_second_names(body: Block) -> Block:
 
 def is_while(loop: ir.For) -> bool:
     """Only the rounds of a `while` are counted up to a capacity (loops.py)."""
-    match loop.domain:
-        case ir.Apply(args=(_, ir.Apply(args=(ir.Apply(op="min2", args=(OpenSize(), _)), _)))):
-            return True
-    return False
+    return any(isinstance(x, OpenSize) for x in _walk(loop.domain))
+
+
+def drop_limit(e: ir.Expr) -> ir.Expr:
+    """Replaces the check with which a round of a `while` begins. Its value is never used."""
+    match e:
+        case ir.If(cond=ir.Apply(op="lt", args=(_, ir.Apply(op="min2", args=(OpenSize(), _))))):
+            return _as_number(0)
+    return e
 
 
 def list_bound(st: ir.Stmt) -> Locals:

@@ -291,11 +291,13 @@ def check_member(checker: TypeChecker, e: s.Member) -> ir.Expr:
 
 def _read_frame(checker: TypeChecker, e: s.Member) -> ir.Expr | None:
     """In a lemma, `A.x` for a step A with a loop (actions/frames.py). None for any other text."""
-    step = e.base.name if isinstance(e.base, s.Name) else ""
-    own = [x.partition(".")[2] for x in checker.scope.frames if x.startswith(f"{step}.")]
-    if not own or step in checker.scope.locals or step in checker.names.defs:
+    if not isinstance(e.base, s.Name) or e.base.name in checker.scope.locals:
         return None
-    if v := checker.scope.frames.get(f"{step}.{e.name.name}"):
+    step, variables = e.base.name, checker.scope.frames()
+    own = [x.partition(".")[2] for x in variables if x.startswith(f"{step}.") and "#" not in x]
+    if not own:
+        return None
+    if v := variables.get(f"{step}.{e.name.name}"):
         return ir.Read(v.type, v.name, span=e.span)
     checker.report.unknown("E203", "local", e.name, own, f"one of {', '.join(own)}", step)
     return checker.placeholder(e.span)

@@ -29,7 +29,7 @@ def mentions(term: Any, x: Any) -> bool:
     return any(map(x.eq, applications([term], functions=False)))
 
 
-def _list_parts(term: Any) -> Iterator[Any]:
+def list_parts(term: Any) -> Iterator[Any]:
     """Yields the parts of a term that are outside of quantifiers."""
     seen = set()
     todo = [term]
@@ -43,14 +43,14 @@ def _list_parts(term: Any) -> Iterator[Any]:
 
 def list_equations(term: Any) -> Iterator[tuple[Any, Any, Any]]:
     """Yields each equation with its sides, once in each order."""
-    for equation in filter(z3.is_eq, _list_parts(term)):
+    for equation in filter(z3.is_eq, list_parts(term)):
         yield equation, equation.arg(0), equation.arg(1)
         yield equation, equation.arg(1), equation.arg(0)
 
 
 def _list_limits(term: Any, x: Any) -> list[Any]:
     """Returns the atoms `x < c`."""
-    atoms = filter(z3.is_lt, _list_parts(term))
+    atoms = filter(z3.is_lt, list_parts(term))
     return [atom for atom in atoms if atom.arg(0).eq(x) and not mentions(atom.arg(1), x)]
 
 

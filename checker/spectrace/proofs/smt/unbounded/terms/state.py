@@ -173,6 +173,7 @@ class Symbols:
             )
             self.axioms.append(every(any_keys, in_range).pos)
         is_stored = self.prefix == names.VARIABLE
+        theory.stored_sets |= {f"{self.prefix}{name} {tag}" for tag in relations if is_stored}
         return lambda key_terms: Members(elem, partial(has, key_terms), is_stored=is_stored)
 
     def _bag(self, name: str, elem: types.Type, keys: tuple[Any, ...]) -> ValueAtKeys:

@@ -52,6 +52,7 @@ from spectrace.proofs.smt.unbounded.terms.points import (
     find_point,
     is_zero,
     list_equations,
+    list_parts,
     mentions,
 )
 from spectrace.proofs.smt.unbounded.terms.sequences import position
@@ -216,7 +217,9 @@ class Sums:
             return add_up(theory, values, selects, weight)
         if total := theory.add_listed(elem, selects, weight):
             return total
-        if not (is_bounded or is_finite(theory, elem)):
+        if not (
+            is_bounded or is_finite(theory, elem) or (is_bounded := self._are_few(elem, selects))
+        ):
             raise NotEncodable(
                 f"a sum over values of type {types.show(elem)}",
                 "sum over a sort, an enum or a range with both ends, and look the values up; "
@@ -251,6 +254,26 @@ class Sums:
                 is_added = both(selected, lift(amount.term != 0))
                 totals.append(self._name_excess(every(xs, implies(is_added, fits)).pos))
         return reduce(theory.plus, totals)
+
+    def _are_few(self, elem: types.Type, selects: Callable[[Value], Formula]) -> bool:
+        """Is a number selected only if it is in a stored set or dictionary, or equals some term?
+
+        Each of these atoms is true of finitely many numbers, also where a step is undefined.
+        """
+        if not isinstance(elem, types.Int):
+            return False
+        x = fresh_const(z3.IntSort())
+        selected = selects(Term(x)).pos
+
+        def is_rare(atom: Any) -> bool:
+            operands = atom.children()
+            others = [y for y in operands if not y.eq(x)]
+            has_x_once = len(others) == len(operands) - 1 and all(_is_free_of(y, x) for y in others)
+            is_stored = atom.decl().name() in self.theory.stored_sets
+            return has_x_once and (z3.is_eq(atom) or (is_stored and operands[-1].eq(x)))
+
+        rare = [(atom, z3.BoolVal(False)) for atom in list_parts(selected) if is_rare(atom)]
+        return bool(z3.is_false(z3.simplify(z3.substitute(selected, *rare))))
 
     def _add_over(self, xs: list[Any], summand: Any, places: list[Any], equal: Value) -> Any:
         """Returns the term for the sum over several variables, and states its expansion."""
