@@ -441,20 +441,12 @@ def test_a_proof_for_any_size_follows_a_local():
     assert spectrace.prove(flawed, unbounded=True, jobs=1).exit == 12
 
 
-@pytest.mark.parametrize(
-    ("text", "reason"),
-    [
-        (COUNTING.format("n < 2") + "invariant Low: n < 3", "a `while`"),
-        (
-            "var q: seq[int] = []\ndef f():\n    let k = 1\n    for x in q: k *= x\n    return k\n"
-            "invariant One: f() == 1\naction Step: pass",
-            "a loop that changes a local",
-        ),
-    ],
-)
-def test_a_proof_for_any_size_names_the_loop_that_it_cannot_take(text, reason):
-    with pytest.raises(spectrace.Error, match=reason):
-        spectrace.prove(text + "\n", unbounded=True, jobs=1)
+def test_a_proof_for_any_size_names_the_loop_that_it_cannot_take():
+    text = "var q: seq[int] = []\ndef f():\n    let k = 1\n    for x in q: k *= x\n    return k\n"
+    with pytest.raises(spectrace.Error, match="a loop that changes a local"):
+        spectrace.prove(
+            text + "invariant One: f() == 1\naction Step: pass\n", unbounded=True, jobs=1
+        )
 
 
 def test_a_lemma_file_cannot_run_a_block_of_its_spec(tmp_path):

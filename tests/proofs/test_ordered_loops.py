@@ -8,6 +8,7 @@ from short_tries import list_unproved
 
 import spectrace
 from spectrace.core.interface.spec import ir, statements
+from spectrace.proofs.lowering import lower_for_any_size
 from spectrace.proofs.smt.plan import FAULT, INITIALLY, PRESERVED
 from spectrace.proofs.smt.unbounded.ordered_loops import remove_order
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
@@ -70,18 +71,20 @@ def test_a_true_claim_is_proved_and_a_false_one_is_not(body, claim, network, lea
 
 
 @pytest.mark.parametrize(
-    ("body", "reason"),
+    ("body", "needs_steps"),
     [
-        ("out += [len(out)]", "reads what it appends"),
-        ("out := [x]", "does more than send and append"),
-        ("require x > 0", "does more than send and append"),
-        ("out += [x]\nout += [x]", "several items"),
-        ("if x > 0\n    break\nsend Item(x)", "`break`"),
+        ("out += [len(out)]", True),
+        ("out := [x]", True),
+        ("require x > 0", True),
+        ("out += [x]\nout += [x]", True),
+        ("if x > 0\n    break\nsend Item(x)", True),
+        ("out += [x]\nsend Item(x)", False),
     ],
 )
-def test_another_ordered_loop_is_refused_at_its_line(body, reason):
-    with pytest.raises(spectrace.UnsupportedError, match=f"{reason}.*:15"):
-        prove("for x in q\n" + indent(body, "    "), "true")
+def test_only_another_ordered_loop_is_taken_in_steps(body, needs_steps):
+    text = SPEC.replace("BODY", indent(in_loop(body), " " * 8)).replace("CLAIM", "true")
+    instance = spectrace.bind(text.replace("NETWORK", "fifo"))
+    assert (lower_for_any_size(instance) is not instance) == needs_steps
 
 
 @pytest.mark.slow
@@ -223,9 +226,9 @@ def test_a_loop_that_is_no_comprehension_is_refused(name):
         rewrite(in_loop(body))
 
 
-def test_a_loop_may_not_test_for_what_it_sends():
+def test_a_round_sees_what_an_earlier_one_has_sent():
     text = """message Item(n: int)
-var q: seq[int] = [1]
+var q: seq[int] = [1, 0]
 single process Sink
     on Item(_)
         pass
@@ -233,9 +236,11 @@ action Flush
     for x in q
         if not sent Item(x + 1)
             send Item(x)
+lemma One: Flush.looping and Flush.index > 0 implies sent Item(1)
+lemma Only: forall m in sent Item. m.n == 1
 """
-    with pytest.raises(NotEncodable, match="tests for the messages it sends"):
-        list_unproved(text)
+    assert list_unproved(text) == set()
+    assert list_unproved(text.replace("x + 1", "x + 2")) == {PRESERVED}
 
 
 COUNTS = "var q: seq[int] = []\nvar n: int = 0\ndef is_odd(i: int) = i == 1\naction Step\n"

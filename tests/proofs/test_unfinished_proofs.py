@@ -15,7 +15,7 @@ from spectrace.proofs.lemmas import false_lemmas, parameters, proving, rounds
 from spectrace.proofs.lemmas import report as lemma_report
 from spectrace.proofs.lemmas.result import ARTEFACT, OUT_OF_TIME, VIOLATED, FoundLemmas
 from spectrace.proofs.lemmas.search import Strengthening
-from spectrace.proofs.lowering import carry_back
+from spectrace.proofs.lowered_results import carry_back
 from spectrace.proofs.proof import Settings, make_unencoded_proof
 from spectrace.proofs.smt.plan import PRESERVED, Answered, Query
 from spectrace.proofs.tcp import lower_tcp

@@ -587,7 +587,8 @@ def _prove_any_size(
     options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
 ) -> Inductive:
     from spectrace.proofs.any_size import prove_any, search_unencoded
-    from spectrace.proofs.lowering import carry_back, lower_for_any_size
+    from spectrace.proofs.lowered_results import carry_back
+    from spectrace.proofs.lowering import lower_for_any_size
 
     lowered = lower_for_any_size(instance)
     if options.find_lemmas:

@@ -44,6 +44,7 @@ from spectrace.core.interface.search import (
     with_unlimited_capacities,
 )
 from spectrace.core.interface.spec import (
+    NOT_ENDED,
     UNLIMITED_CAPACITIES,
     Instance,
     Model,
@@ -203,7 +204,9 @@ class ClaimSearch(ReferenceSearch):
         model = make_audited(instance, claim.deadlock, is_general)
         if is_general:  # its numbers have no limit, but those of the interpreter do
             limits = (ir.ErrorKind.NETWORK_FULL, ir.ErrorKind.OVERFLOW)
-            model = model._replace(excuses=lambda error: error.cause.kind in limits)
+            model = model._replace(  # and the theorem assumes that a `while` ends
+                excuses=lambda error: error.cause.kind in limits or NOT_ENDED in error.cause.text
+            )
         super().__init__(model, meter, claim.max_depth)
         self.instance = instance
         self.walks = 0

@@ -248,9 +248,9 @@ class _CutStep:
         if frames.is_while(loop):
             return {}, ONE
         start, stop = bounds
-        if not self.changes(stop):
-            return {loop.name: start}, stop
         key = frames.STOP + loop.name
+        if not (self.changes(stop) or key in self.used):
+            return {loop.name: start}, stop
         return {loop.name: start, key: stop}, ir.Local(types.INT, key)
 
     def _translate(self, body: Block, scope: Scope, after: Block) -> Block:

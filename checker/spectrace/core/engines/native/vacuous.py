@@ -33,7 +33,7 @@ from spectrace.core.spec.typed.antecedents import Antecedent, list_antecedents
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import Expr, Quant, Require
 from spectrace.core.spec.typed.operators.table import apply
-from spectrace.core.spec.typed.traversal import free_names
+from spectrace.core.spec.typed.traversal import free_names, reads
 from spectrace.core.spec.typed.types import BOOL
 
 CONSTANT_UNITS = 5_000  # the budget of work for an antecedent that reads no variable
@@ -95,8 +95,13 @@ def list_vacuous(
     model = instance.model
     spans = {prop.name: prop.span for group in (model.properties, model.temporal) for prop in group}
     invariants = {prop.name for prop in model.properties if prop.kind != "step"}
+    # The invariant of a loop is about states that only a proof has.
+    hidden = {name for name, var in model.vars.items() if var.local}
+    of_loops = {prop.name for prop in model.properties if reads(prop.expr) & hidden}
     for (name, _, _), each in known.items():
-        if name not in spans or any((name, *outer) in known for outer in each.outer):
+        if name not in spans.keys() - of_loops or any(
+            (name, *outer) in known for outer in each.outer
+        ):
             continue
         is_set = each.operator == "forall"
         words = f"the {'set' if is_set else 'left side'} of its `{each.operator}`"

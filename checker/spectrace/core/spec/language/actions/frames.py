@@ -100,9 +100,12 @@ def _inline_second_names(body: Block) -> Block:
     return subst_in_block(rewrite_statements(body, remove), values)
 
 
-def is_while(loop: ir.For) -> bool:
+def is_while(loop: ir.For | ir.Reduce) -> bool:
     """Only the rounds of a `while` are counted up to a capacity (loops.py)."""
-    return any(isinstance(x, OpenSize) for x in _walk(loop.domain))
+    match loop.domain:
+        case ir.Apply(args=(_, ir.Apply(args=(ir.Apply(op="min2", args=(OpenSize(), _)), _)))):
+            return True
+    return False
 
 
 def drop_limit(e: ir.Expr) -> ir.Expr:

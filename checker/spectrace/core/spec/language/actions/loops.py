@@ -23,6 +23,7 @@ from spectrace.core.spec.typed.operators.table import apply
 
 Items = Callable[[ir.Expr], ir.Expr]  # gives the item at an index
 MAX_ROUNDS = 10_000  # of a `while`
+NOT_ENDED = f"this loop has not ended after {MAX_ROUNDS:,} rounds"
 GROWTH = 3  # a `while` that lacks rounds asks for so many times more, as each try is a new search
 ONE = ir.Const(types.INT, 1)
 
@@ -69,8 +70,7 @@ def count_rounds(infer: Infer, loop: s.While) -> tuple[ir.Expr, Items]:
     last = _compute("min2", capacity, limit)
 
     def check(i: ir.Expr) -> ir.Expr:
-        text = f"this loop has not ended after {MAX_ROUNDS:,} rounds"
-        is_allowed = fail_unless(infer, apply("lt", last, limit), text, loop)
+        is_allowed = fail_unless(infer, apply("lt", last, limit), NOT_ENDED, loop)
         needed = _compute("mul", ir.Const(types.INT, GROWTH), _compute("add", i, ONE))
         overflow = ir.Fit(types.Int(0, capacity), needed, "the rounds of this loop", span=at)
         failure = ir.Let(types.INT, infer.names.fresh("allowed"), is_allowed, overflow)

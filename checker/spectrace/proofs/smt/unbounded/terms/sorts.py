@@ -92,6 +92,7 @@ class Sorts:
 
     def __init__(self, numbers: bool = False) -> None:
         self.numbers = numbers
+        self.stored_sets: set[str] = set()  # the names of their relations, which are finite
         self.enums: dict[types.Enum, tuple[Any, dict[str, Any]]] = {}  # sort and members
         self.ordered: dict[str, tuple[types.Int, Any]] = {}  # by the name of the sort
         self._ranges: dict[tuple[Any, Any], str] = {}  # the name of the sort, by its bounds

@@ -59,7 +59,6 @@ class Parameters(ValueOperations):
         # The parameters whose values are known. Pinned numbers need integers.
         self.params = {**_pinned_numbers(model), **params} if numbers else params
         self.definitions = Definitions()
-        self.stored_sets: set[str] = set()  # the names of their relations, which are finite
         self.arithmetic = SizeArithmetic(model, params)
         self._limits: dict[ir.Expr, Any] = {}  # bounds that are not arithmetic
 
