@@ -38,8 +38,10 @@ terminal: true
 instance fixed: Node = 1
 instance flawed: Node = 1, careful = false
 """
-ROUND = "lemma Round: forall n: Node. left[n] >= 0 and left[n] + paid[n] + Batch.total[n] == 3\n"
-IDLE = "lemma Idle: forall n: Node. Batch.looping[n] or Batch.total[n] == 0\n"
+ROUND = """lemma Round:
+    forall n: Node.
+        Batch.looping[n] implies left[n] >= 0 and left[n] + paid[n] + Batch.total[n] == 3
+"""
 COUNTER = "param top: int = 2\nvar n: int = 0\nvar m: int = 0\naction Count\n{}\nterminal: true\n"
 WHILE = "while n < top\n    n += 1\nm := n"
 
@@ -53,8 +55,8 @@ def count(body, *claims):
 
 
 def test_written_lemmas_are_the_invariant_of_a_loop():
-    assert list_unproved(PAYMENTS + ROUND + IDLE) == set()
-    assert list_unproved(PAYMENTS + IDLE) == {PRESERVED}
+    assert list_unproved(PAYMENTS + ROUND) == set()
+    assert list_unproved(PAYMENTS + ROUND.replace(" + Batch.total[n]", "")) == {PRESERVED}
 
 
 @pytest.mark.slow
@@ -74,11 +76,22 @@ def test_a_violation_has_the_steps_of_the_spec(find_lemmas):
     assert "counterexample: 2 steps" in str(result) and "looping" not in str(result)
 
 
+def test_the_search_begins_with_the_sums_and_invariants_of_a_loop():
+    text = count(
+        "let k = 0\nwhile n < top\n    n += 1\n    k += 1\nm += k",
+        "invariant Same: m == n",
+        "invariant Up: n >= 0",
+    )
+    result = prove(text, find_lemmas=True)
+    assert (result.verdict, result.exit) == ("holds", 0)
+    assert "Count.k" in str(result)
+
+
 def test_a_counterexample_to_induction_shows_the_round():
-    result = prove(count(WHILE, "invariant Natural: m >= 0"))
+    result = prove(count("while n < top\n    n += 1\n    m += 1", "invariant Same: m == n"))
     assert (result.verdict, result.exit) == ("not_inductive", 15)
-    assert "`loop at line 5 of Count` breaks Natural" in str(result)
-    assert "is false:\n    m >= 0 is false" in str(result)
+    assert "`loop at line 5 of Count` breaks Same" in str(result)
+    assert "is false:\n    m == n is false" in str(result)
 
 
 def test_a_false_invariant_of_a_loop_is_shown_with_its_rounds():
@@ -103,7 +116,7 @@ def test_a_while_that_does_not_end_in_the_instance_is_an_error():
 def test_the_audit_accepts_that_a_while_is_assumed_to_end():
     text = count("while top == 1 and n < 1\n    m := 1", "invariant Low: n == 0")
     result = prove("assume top >= 1\n" + text, audit="1s")
-    assert result.exit in (0, 75) and ("`while`" in str(result) or "not ended" in str(result))
+    assert (result.verdict, result.exit) == ("holds", 0)
 
 
 def test_a_lemma_that_a_loop_suspends_is_claimed_between_steps():
@@ -113,7 +126,8 @@ def test_a_lemma_that_a_loop_suspends_is_claimed_between_steps():
 def test_a_lemma_that_fails_in_a_rare_round_gets_a_remedy():
     body = "for i in range(top)\n    n := n * n + i // 3\nn := 0"
     result = prove(count(body, "lemma Zero: n == 0", "instance one: top = 2"), None)
-    assert result.exit != 0 and result.verdict != "violated"
+    assert (result.verdict, result.exit) == ("not_inductive", 15)
+    assert "Zero fails between two rounds of a loop" in " ".join(str(result).split())
 
 
 @pytest.mark.parametrize(
@@ -125,7 +139,7 @@ def test_a_step_property_compares_the_states_around_the_whole_loop(claim, unprov
     assert list_unproved(text) == unproved
 
 
-@pytest.mark.parametrize(("limit", "unproved"), [("Count.index", set()), ("1", {PRESERVED})])
+@pytest.mark.parametrize(("limit", "unproved"), [("Count.i", set()), ("1", {PRESERVED})])
 def test_a_lemma_makes_steps_of_a_loop_that_needs_none(limit, unproved):
     text = count(
         "n := 0\nfor i in range(3)\n    n += 1", f"lemma L: Count.looping implies n <= {limit}"
@@ -177,7 +191,7 @@ def test_a_spec_that_is_read_again_has_the_same_steps():
 
 
 NAMES = """sort Node
-enum Colour = {red, green}
+enum Colour = red, green
 record Entry(colour: Colour, size: 1..2)
 record Owned(by: Node)
 var q: seq[int] = []
@@ -205,7 +219,7 @@ def test_an_unknown_local_of_a_step_is_an_error():
 
 def test_only_a_lemma_names_a_frame():
     with pytest.raises(spectrace.SpecErrors, match="Batch"):
-        spectrace.bind(PAYMENTS + IDLE.replace("lemma", "invariant"), "fixed")
+        spectrace.bind(PAYMENTS + ROUND.replace("lemma", "invariant"), "fixed")
 
 
 def test_check_does_not_call_the_invariant_of_a_loop_vacuous():
@@ -216,17 +230,18 @@ def test_check_does_not_call_the_invariant_of_a_loop_vacuous():
 SENDER = """message Ping
 single process P
     var n: int = 0
-    def depth(k: 0..2) -> int = n if k == 0 else depth(k - 1)
+    var is_up: bool = true
     action Count
         while n < 2
             n += 1
             send Ping
-        require n > 0
+        require is_up
     on Ping
         pass
     on restart
         while n < 1
             n += 1
+def depth(k: 0..2) -> int = n if k == 0 else depth(k - 1)
 CLAIM
 instance one: fault crash(P) <= 1
 """
@@ -236,7 +251,7 @@ instance one: fault crash(P) <= 1
     ("claim", "reason"),
     [
         ("step S: sent Ping implies n' >= 0", "before the loop of `Count`"),
-        ("step S: P.depth(2) <= n'", "before the loop of `Count`"),
+        ("step S: depth(2) <= n'", "before the loop of `Count`"),
         ("step S: n' >= n", "before the loop of `on restart`"),
         ("invariant I: enabled Count", "`enabled Count`"),
     ],

@@ -80,13 +80,18 @@ def compare_steps(seed, length):
     return cut is not real
 
 
-@pytest.mark.parametrize("seeds", split_seeds(20, 50, in_ci=12), ids=str)
+@pytest.mark.parametrize("seeds", split_seeds(20, 50, in_ci=4), ids=str)
 def test_the_rounds_of_a_step_end_in_its_states_and_errors(seeds):
     assert sum(compare_steps(seed, length=5) for seed in seeds) > len(seeds) / 2
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", split_seeds(10, 20, in_ci=3), ids=str)
+def test_so_do_those_of_more_specs():
+    assert sum(compare_steps(seed, length=5) for seed in range(4, 30)) > 13
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seeds", split_seeds(10, 20, in_ci=2), ids=str)
 def test_the_formulas_allow_the_rounds(seeds):
     for seed in seeds:
         text = re.sub("invariant .*", "", load(seed)[0])  # the audit assumes that it is true

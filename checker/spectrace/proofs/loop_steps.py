@@ -11,7 +11,8 @@ is *cut* at its head. The step *pauses* there, with its locals in variables of i
 
 A state is *idle* if no step has paused. Only there can another action or a crash begin, and only
 there are the invariants claimed. A step property compares the idle states before and after a step.
-Lemmas are claimed in all states, so the invariant of a loop is an ordinary lemma.
+Lemmas are claimed in all states, so the invariant of a loop is an ordinary lemma (but see
+`suspended`).
 
 Invariant: each real step whose loops end is a sequence of these steps from one idle state to the
 next, and fails if and only if one of them does. Messages may also be lost, repeated or forged
@@ -23,6 +24,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping
 from dataclasses import replace
 from functools import partial, reduce
+from itertools import dropwhile
 
 from spectrace.core.interface.spec import (
     FALSE,
@@ -102,10 +104,14 @@ def has_paused(model: Model, state: State) -> bool:
     return any(any(x.values()) if isinstance(x, Mapping) else x for x in values)
 
 
+def list_frame_variables(model: Model) -> set[str]:
+    steps = tuple(name.partition(".")[0] + "." for name in list_flags(model))
+    return {name for name in model.vars if name.startswith(steps)}
+
+
 def names_frame(model: Model, node: ir.Node) -> bool:
     """Does a property of a lowered model read what only a paused step has?"""
-    steps = tuple(name.partition(".")[0] + "." for name in list_flags(model))
-    return any(name.startswith(steps) for name in _list_reads(model, node))
+    return bool(_list_reads(model, node) & list_frame_variables(model))
 
 
 def _can_cut_restart(step: _CutStep, decl: InstanceDecl) -> bool:
@@ -136,10 +142,13 @@ def _select(whole: ir.Expr, keys: tuple[ir.Expr, ...]) -> ir.Expr:
     return ir.Apply(types.children(whole.type)[-1], "index", (whole, *keys)) if keys else whole
 
 
+def _list_all(t: types.Type) -> ir.Expr:
+    return ir.Apply(types.Set(t), "all", (), t)
+
+
 def _quantify(kind: str, keys: tuple[ir.Local, ...], body: ir.Expr) -> ir.Expr:
     for key in keys:
-        every = ir.Apply(types.Set(key.type), "all", (), key.type)
-        body = ir.Quant(types.BOOL, kind, key.name, every, body)
+        body = ir.Quant(types.BOOL, kind, key.name, _list_all(key.type), body)
     return body
 
 
@@ -194,6 +203,25 @@ class _CutStep:
 
     def changes(self, e: ir.Expr) -> bool:
         return any(map(self.touches, walk_with_definitions(self.model, e)))
+
+    def changes_only_own(self, claim: ir.Quant) -> bool:
+        """Does the body read what this step changes only of the process that the claim binds?"""
+        writes = (s for s in statements(self.action.body) if isinstance(s, ir.Assign))
+        shared = {s.var for s in writes if s.path[:1] != self.own}
+
+        def hide(e: ir.Expr) -> ir.Expr:
+            match e:
+                case ir.Apply(op="index", args=(ir.Read(var=var), ir.Local(name=claim.name))):
+                    return e if var in shared else ONE
+            return e
+
+        is_each = self.own and claim.domain == _list_all(self.own[0].type)
+        return bool(is_each) and not self.changes(rewrite(claim.body, hide))
+
+    def may_block(self) -> bool:
+        """Can the step still turn out to be disabled after it has paused?"""
+        later = dropwhile(lambda s: not self._is_cut(s), statements(self.action.body))
+        return any(isinstance(s, ir.Require | ir.Choose) for s in later)
 
     def read(self, key: str, own: tuple[ir.Expr, ...]) -> ir.Expr:
         var = self.variables[key]
@@ -442,12 +470,19 @@ class _Lowering:
 
     def guard(self, claim: ir.Expr, meanwhile: ir.Expr = TRUE) -> ir.Expr:
         """Returns a condition that is not evaluated while a loop may have changed its value."""
-        running = [x.is_running() for x in self.steps if x.changes(claim)]
-        return (
-            ir.If(types.BOOL, _any_of(running), meanwhile, claim, span=claim.span)
-            if running
-            else claim
-        )
+        result = claim
+        for step in (x for x in self.steps if x.changes(claim)):
+            # What it says of the other processes stays true, and so needs no lemma.
+            if (
+                isinstance(result, ir.Quant)
+                and result.kind == "forall"
+                and step.changes_only_own(result)
+            ):
+                paused = step.has_paused((replace(step.own[0], name=result.name),))
+                result = replace(result, body=ir.If(types.BOOL, paused, meanwhile, result.body))
+            else:
+                result = ir.If(types.BOOL, step.is_running(), meanwhile, result, span=claim.span)
+        return result
 
     def _lower_property(self, prop: Property) -> Property:
         if prop.kind == "step":
@@ -481,12 +516,9 @@ class _Lowering:
         bodies = [*model.actions, *(s for x in model.processes.values() for s in x.on_restart)]
         found = [x for x in walk_with_definitions(model, *bodies) if isinstance(x, ir.Enabled)]
         claims = walk_with_definitions(model, *model.properties)
-        for x in (x for x in claims if isinstance(x, ir.Enabled)):
-            for step in (
-                s for s in self.steps if s.action.name.split("#")[0] in (x.action, f"on {x.action}")
-            ):
-                inside = list(statements(step.action.body))
-                later = inside[inside.index(step.loops[0]) :]
-                found += [x] * any(isinstance(s, ir.Require | ir.Choose) for s in later)
+        late = {
+            x.action.name.split("#")[0].removeprefix("on ") for x in self.steps if x.may_block()
+        }
+        found += [x for x in claims if isinstance(x, ir.Enabled) and x.action in late]
         for x in found:
             raise NotEncodable(f"`enabled {x.action}` together with this spec's loops", ENABLED, x)

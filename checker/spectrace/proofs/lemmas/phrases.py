@@ -74,7 +74,7 @@ def list_phrases(model: Model) -> list[Expression]:
     patterns |= dict.fromkeys(x for pattern in patterns for x in _open_variable(model, pattern))
     usable = sorted(filter(_has_few_slots, patterns), key=lambda x: len(x.text))
     given = *_list_calls(model), *find_constant_conditions(model), *_list_byzantine(model)
-    given += (*_list_keys(model), *_list_claims(model))
+    given += (*_list_keys(model), *list_suspended(model))
     return type_check(model, list(dict.fromkeys([*given, *usable[:MAX_PHRASES]])))
 
 
@@ -108,7 +108,7 @@ def _list_keys(model: Model) -> Iterator[Pattern]:
                     yield pattern
 
 
-def _list_claims(model: Model) -> Iterator[Pattern]:
+def list_suspended(model: Model) -> Iterator[Pattern]:
     """Yields each invariant that a loop suspends (../loop_steps.py), as most rounds preserve it."""
     flags = set(list_flags(model))
     for prop in (x for x in model.properties if x.kind == "invariant"):
