@@ -55,12 +55,18 @@ instance one: Node = 2{faults}
     bound {bound}
 """
 CLAIMS = [
-    "{A}' >= {A}",
+    "({A}' + {B} + count') % 2 == ({A} + {B}' + len({Q}) + total) % 2",
+    "{A}' + len({S}') >= {A} + len({S}) and ({L}' == {L} or {B}' == {B})",
     "{A}' == {A} or {B}' != {B} or total' != total",
     "len({Q}') + {A}' >= len({Q})",
     "{S}' != {S} or {L}' == {L} or count' == count",
 ]
-INVARIANTS = ["{A} != 2 or {B} != 0", "len({Q}) > 0 or {A} > 0", "not sent Item(2)", "{A} <= 2"]
+INVARIANTS = [
+    "{A} != 2 or {B} != 0",
+    "len({Q}) > 0 or {A} > 0",
+    "not sent Item(2)",
+    "{A} < {B} + 1",
+]
 
 
 class Writer:
@@ -171,7 +177,7 @@ def write_spec(seed):
         handle=write(["len(items)"], is_wanted=random.random() < 0.5),
         discard="discard n < a" if network == "set" and random.random() < 0.5 else "require n > 0",
         restart=write([], is_wanted=has_restart),
-        claim="count' == count or count == 0" if has_restart else claim,
+        claim="count' == count" if has_restart else claim,
         invariant=invariant,
         faults=f", fault crash({process}) <= 1" * (has_restart or random.random() < 0.3),
         bound="true" if network == "set" else "in_flight <= 3",

@@ -8,9 +8,10 @@ from short_tries import list_unproved
 import spectrace
 from spectrace.core.interface.spec import frames
 from spectrace.proofs.lemmas.phrases import list_phrases
+from spectrace.proofs.lemmas.scaling import _replace_in
 from spectrace.proofs.loop_steps import cut_like, list_flags
 from spectrace.proofs.lowering import lower_for_any_size
-from spectrace.proofs.smt.plan import FAULT, INITIALLY, PRESERVED, STEP
+from spectrace.proofs.smt.plan import DEFINED, FAULT, INITIALLY, PRESERVED, STEP
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
 pytestmark = pytest.mark.verdict
@@ -106,7 +107,6 @@ def test_the_theorem_assumes_that_a_while_ends():
     assert "assuming that the `while` at <text>:5 ends" in str(result)
 
 
-@pytest.mark.slow
 def test_a_while_that_does_not_end_in_the_instance_is_an_error():
     result = prove(count("while n < 1\n    m := 1", "invariant Low: n == 0"))
     assert (result.verdict, result.exit) == ("spec_fault", 75)
@@ -175,6 +175,18 @@ lemma Searching: Find.find == none and (Find.looping implies Find.x == 1) and no
     assert list_unproved(text) - {FAULT} == unproved
 
 
+def test_the_conditions_of_liveness_are_evaluated_only_between_steps():
+    text = count("while n < top\n    n += 1\nn := 0", "lemma Zero: Count.looping or n == 0")
+    assert list_unproved(text + "liveness L: eventually 1 // (1 - n) == 1\n") == set()
+    assert list_unproved(text + "liveness L: eventually 1 // n == 1\n") == {DEFINED}
+
+
+def test_a_loop_over_a_set_that_shares_an_option_is_still_refused():
+    text = "sort Node\nvar s: set[Node]? = {}\naction Fill\n    for n in Node\n        s += {n}\n"
+    with pytest.raises(NotEncodable, match="one optional value"):
+        list_unproved(text + "instance two: Node = 2\n")
+
+
 def test_a_loop_that_is_switched_off_needs_no_steps():
     text = "param slow: bool = SLOW\n" + count("if slow\n    while n < top\n        n += 1")
     for value, flags in ("false", []), ("true", ["Count.looping"]):
@@ -187,6 +199,9 @@ def test_a_spec_that_is_read_again_has_the_same_steps():
     cut = lower_for_any_size(real).model
     assert list_flags(cut_like(cut, real.model)) == list_flags(cut) != []
     assert cut_like(real.model, real.model) is real.model
+    assert list_flags(next(_replace_in(lower_for_any_size(real), {2: 3}))[0].model) == list_flags(
+        cut
+    )
     assert "(m > -n)" in [x.pattern.text for x in list_phrases(cut)]
 
 

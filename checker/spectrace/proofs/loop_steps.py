@@ -516,9 +516,9 @@ class _Lowering:
         bodies = [*model.actions, *(s for x in model.processes.values() for s in x.on_restart)]
         found = [x for x in walk_with_definitions(model, *bodies) if isinstance(x, ir.Enabled)]
         claims = walk_with_definitions(model, *model.properties)
-        late = {
-            x.action.name.split("#")[0].removeprefix("on ") for x in self.steps if x.may_block()
-        }
+        hidden = [x.action for x in self.steps if x.may_block()]
+        hidden += [x for x in model.actions if x.drawn]  # their quorums are no longer parameters
+        late = {x.name.split("#")[0].removeprefix("on ") for x in hidden}
         found += [x for x in claims if isinstance(x, ir.Enabled) and x.action in late]
         for x in found:
             raise NotEncodable(f"`enabled {x.action}` together with this spec's loops", ENABLED, x)

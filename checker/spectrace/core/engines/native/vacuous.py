@@ -98,10 +98,9 @@ def list_vacuous(
     # The invariant of a loop is about states that only a proof has.
     hidden = {name for name, var in model.vars.items() if var.local}
     of_loops = {prop.name for prop in model.properties if reads(prop.expr) & hidden}
+    spans = {name: span for name, span in spans.items() if name not in of_loops}
     for (name, _, _), each in known.items():
-        if name not in spans.keys() - of_loops or any(
-            (name, *outer) in known for outer in each.outer
-        ):
+        if name not in spans or any((name, *outer) in known for outer in each.outer):
             continue
         is_set = each.operator == "forall"
         words = f"the {'set' if is_set else 'left side'} of its `{each.operator}`"
