@@ -39,10 +39,10 @@ OF_ORDER = (
 )
 OF_BOUND = (
     "only outside the bound, as far as a search of the instance shows; make the bound a premise "
-    "of it, or omit --unbounded"
+    "of it, or use --instance-only"
 )
 OF_BUDGETS = (
-    "with more faults than the instance has, and this proof allows any number; omit --unbounded"
+    "with more faults than the instance has, and this proof allows any number; use --instance-only"
 )
 
 

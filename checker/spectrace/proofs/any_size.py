@@ -28,7 +28,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
-from itertools import islice
+from itertools import dropwhile, islice
 from pathlib import Path
 
 from spectrace.core.interface.runtime import Meter, cap_timeout, perf_counter, suspend_limits
@@ -59,6 +59,7 @@ from spectrace.proofs.reachability import examine_counterexample, search_counter
 from spectrace.proofs.refutation import QUERY_SECONDS, SETBACKS, CtiSearch
 from spectrace.proofs.sampling import sample_traces
 from spectrace.proofs.sizes import name_sizes, open_sizes, small_instances
+from spectrace.proofs.smt import work
 from spectrace.proofs.smt.plan import (
     NO_START,
     POSSIBLE,
@@ -105,6 +106,7 @@ class UnboundedAttempt(Attempt):
 
     def encode(self) -> None:
         self.proof, self.encoded = prepare(self.instance, self.settings)
+        work.add_work(work.QUERY * len(self.proof.list_requested()))
         self.search = CtiSearch(self.proof, self.encoded.steps)
         self.last_search = perf_counter()
         model = self.instance.model
@@ -203,7 +205,11 @@ class UnboundedAttempt(Attempt):
         A finite instance is slow for a spec that `is_large` (it has integers and hints). That, and
         all but the smallest instances, are tried only if the proof is likely to fail.
         """
-        if not (queries and self.refutes_early):
+        if not self.refutes_early:
+            return
+        if not self.history.is_in_progress:
+            queries = list(dropwhile(self._prove_with_defaults, queries))
+        if not queries:
             return
         if self.history.is_in_progress or not self.encoded.is_large:
             self.search.ask_smallest(queries)
@@ -217,6 +223,13 @@ class UnboundedAttempt(Attempt):
             if artefact.endswith(OF_BOUND):
                 self.proof.artefact = artefact
                 raise _Refuted
+
+    def _prove_with_defaults(self, query: Query) -> bool:
+        """A finite instance would take seconds to say nothing about a true query."""
+        answer = self.encoded.ask_with_defaults(query)
+        if answer.status == "proved":
+            self.proof.answered.append(answer)
+        return answer.status == "proved"
 
     def _refute(self, answer: Answered) -> None:
         """Raises _Refuted if a finite instance refutes a query that the solver left undecided.

@@ -1,6 +1,6 @@
 """The library function `prove`: proofs by induction, and bounded model checking.
 
-It loads the spec, runs the chosen method with Z3, and audits a positive result: the reference
+It runs the methods that strategy.py chooses with Z3, and audits a positive result: the reference
 interpreter searches for a counterexample to the *claim*, to catch bugs of the prover (audit.py). A
 TLA+ module is translated to a spec (tla/), which then takes the same way.
 
@@ -40,7 +40,6 @@ from spectrace.core.interface.loading import (
     bind,
     find_tla_options,
     model_of,
-    with_faults,
 )
 from spectrace.core.interface.reports import NO_DEADLOCK, describe_needed_sizes
 from spectrace.core.interface.runtime import (
@@ -53,7 +52,6 @@ from spectrace.core.interface.runtime import (
     cap_timeout,
     enforce_deadline,
     enforce_limits,
-    limit_loading,
     memory_limit,
     parse_budget,
     perf_counter,
@@ -69,7 +67,6 @@ from spectrace.core.interface.search import (
 from spectrace.core.interface.spec import Instance, Model, NetworkKind, SpecReport, types
 from spectrace.proofs.confirmation import require_cvc5
 from spectrace.proofs.lemmas.status import Status
-from spectrace.proofs.loading import load_for_proof, refuse_changed_forgery
 from spectrace.proofs.options import (
     DEFAULT_DEPTH,
     DEFAULT_K,
@@ -81,6 +78,7 @@ from spectrace.proofs.options import (
 from spectrace.proofs.result import Bounded, Inductive
 from spectrace.proofs.smt.interrupts import interrupting_solvers
 from spectrace.proofs.smt.lock import using_z3
+from spectrace.proofs.strategy import REFUSAL, prove_best
 from spectrace.proofs.trial_sizes import (
     check_estimate,
     count_terms,
@@ -118,7 +116,7 @@ def prove(
     jobs: int = 2,
     timeout: float | None = None,
     max_states: int | None = 1_000_000,
-    unbounded: bool = False,
+    unbounded: bool | None = None,
     find_lemmas: bool = False,
     write: bool = False,
     max_memory: int | None = None,
@@ -134,7 +132,7 @@ def prove(
     only: str | Sequence[str] = (),
     **tla: Unpack[TlaKeywords],
 ) -> Inductive | Bounded | EprReport | TlaProof:
-    """Proves an instance with an SMT solver, without exploring its states.
+    """Proves a spec with an SMT solver: for any size if it can, and else for the instance.
 
         assert spectrace.prove("two_phase_commit").verdict == "holds"
 
@@ -142,7 +140,8 @@ def prove(
         unless `spec` is a loaded model.
     k: for "k-induction", the number of states in the induction hypothesis (default 2). Other
         methods ignore `depth` and `k`, with a warning.
-    show: "epr", with `unbounded`, returns the quantifier alternation graph instead of a proof.
+    unbounded: True asks only for a proof for any size, and False only for one of the instance.
+    show: "epr" returns the quantifier alternation graph instead of a proof.
     progress: as for `check`.
 
     The other keywords are like the flags of `spectrace prove --help`, with times in seconds and
@@ -157,15 +156,8 @@ def prove(
     module = find_tla_options(spec, LoadOptions(instance, sizes, faults, **tla))
     if invariants and not module:
         raise UsageError("--invariant is only for TLA+ modules", "declare a `lemma` in the spec")
-    with limit_loading(time_limit):
-        if method != "bmc" and not module:
-            spec, unused_lemmas = load_for_proof(spec, instance, sizes, unbounded)
-            warnings += unused_lemmas
-        if faults:
-            spec = with_faults(model_of(spec), instance, faults)
-            refuse_changed_forgery(spec)
-    # Each field that is not listed here is taken from the local variable of its name. So `spec` and
-    # `warnings` are passed on as they were changed above.
+    is_open = unbounded is None and method == "induction"
+    # Each field that is not listed here is taken from the local variable of its name.
     options = arguments.gather(
         ProveArguments,
         locals(),
@@ -175,6 +167,8 @@ def prove(
         max_states=arguments.MAX_COUNT if max_states is None else max_states,
         finds_dead_actions=not module,
         only=(only,) if isinstance(only, str) else tuple(only),
+        unbounded=bool(unbounded or is_open),
+        is_plain=is_open and not show,
     )
     options = validate_options(options, is_tla=bool(module))
     if cvc5:
@@ -183,21 +177,25 @@ def prove(
     result: Inductive | Bounded | EprReport | TlaProof
     with interrupting_solvers(), using_z3(options.end), _restart_names():
         if module:
-            from spectrace.proofs.tla.api import open_request, prove_module
-            from spectrace.proofs.tla.first_states import search_unproved
+            from spectrace.proofs.tla.api import open_request
+            from spectrace.proofs.tla.provable import ProvableModule
 
             names = [invariants] if isinstance(invariants, str) else invariants
+            options = replace(options, instance=None, sizes={})
             with enforce_deadline(options.end):
-                request = open_request(module, names, replace(options, instance=None, sizes={}))
-            result = prove_module(replace(request, progress=progress), prover, budget)
-            if result.has_claim:
-                search_unproved(request.opened, result)
+                request = replace(open_request(module, names, options), progress=progress)
+            provable = ProvableModule(request, prover, budget)
+            result = provable.prove(options) if method == "bmc" else prove_best(provable, options)
+            provable.finish(result)
         else:
-            result = prover(options, progress)
-            if cvc5 and isinstance(result, Inductive) and result.is_proved:
-                from spectrace.proofs.export import Wording, confirm_proof
+            from spectrace.proofs.provable import ProvableSpec
 
-                confirm_proof(result, result.proof, Wording())
+            typed = ProvableSpec(options, faults, partial(prover, progress=progress))
+            if method == "bmc" or show:
+                result = prover(typed.load(options), progress)
+            else:
+                result = prove_best(typed, options)
+                typed.finish(result)
     result.total = perf_counter() - options.started
     return result
 
@@ -245,6 +243,7 @@ def prove_and_audit(
         except KeyboardInterrupt:
             result.mark_interrupted()
     if isinstance(result, Inductive):
+        result.proof.is_lemma_file_new = not requested.model.source.lemmas
         result.proof.encoding = None  # the result must not keep the solver's terms alive
         # A search for lemmas binds a model again that has already lost its hidden ghosts.
         result.proof.instance = replace(result.proof.instance, unhidden=requested.unhidden)
@@ -283,6 +282,8 @@ def settings_of(options: ProveArguments) -> Settings:
         uses_cache=True,
         narrow=_narrow_capacities,
         only=options.only,
+        is_explored=options.is_explored,
+        lemma_work=options.lemma_work,
     )
 
 
@@ -299,9 +300,12 @@ def _narrow_capacities(instance: Instance) -> Instance:
 def instance_of(options: ProveArguments) -> Instance:
     """The instance to prove. Raises UnsupportedError at the time limit."""
     from spectrace.proofs.induction import encoding_in_time
+    from spectrace.proofs.smt.unbounded.theories.defaults import assume_naturals
 
     with encoding_in_time(settings_of(options)):
-        instance = _bind_instance(options)
+        instance = bind_instance(options)
+        if options.is_plain and options.unbounded and options.finds_dead_actions:
+            instance = assume_naturals(instance)
         validate_claims(options.only, instance)
         if not (options.unbounded and can_edit_logs(instance)):
             return instance
@@ -311,7 +315,7 @@ def instance_of(options: ProveArguments) -> Instance:
             return choose_logs(instance, settings_of(options))
 
 
-def _bind_instance(options: ProveArguments) -> Instance:
+def bind_instance(options: ProveArguments) -> Instance:
     """Binds the instance. With --unbounded and a spec without instances, any valid sizes do."""
     model = model_of(options.spec)
     # The instance that --faults adds has no location in the source.
@@ -515,7 +519,7 @@ def _prove_instance(
 
         plain = ignore_forgeries(instance)
         run = partial(prove_large, plain, settings_of(options), options.find_lemmas)
-        return _keep_lemmas(options, plain, run, progress)
+        return _run_with_status(options, run, progress)
 
     if options.method != "induction":
         return _prove_finite(options, instance, progress)
@@ -613,29 +617,16 @@ def _prove_with_lemma_search(
     from spectrace.proofs.lemmas.find import prove_with_search
 
     run = partial(prove_with_search, instance, settings, options.unbounded)
-    return _keep_lemmas(options, instance, run, progress)
+    return _run_with_status(options, run, progress)
 
 
-def _keep_lemmas(
+def _run_with_status(
     options: ProveArguments,
-    instance: Instance,
     run: Callable[[Status], tuple[Proof, FoundLemmas | None]],
     progress: Callable[[Progress], None] | None,
 ) -> Inductive:
-    """Runs a proof, and with --write stores the lemmas that it finds."""
-    from spectrace.proofs.lemmas import saving
-
-    destination = saving.find_destination(instance.model.source) if options.write else None
     with Status(progress if options.find_lemmas else None).repeating() as status:
-        proof, search = run(status)
-    if destination and search and search.lemmas:
-        if search.needs_lemma_file:
-            destination = destination.with_suffix(".lemmas")
-        saving.append_lemmas(destination, search.lemmas)
-        search.written_to = str(destination)
-    else:
-        proof.is_lemma_file_new = not instance.model.source.lemmas
-    return Inductive(options, proof, search)
+        return Inductive(options, *run(status))
 
 
 def _build_quantifier_graph(options: ProveArguments, instance: Instance) -> EprReport:
@@ -661,12 +652,12 @@ def reporting_refusals(instance: Instance) -> Iterator[None]:
         yield
     except NotEncodable as error:
         location = f" ({instance.model.place(error.node)})" if error.node is not None else ""
-        hint = "without --unbounded the instance is proved"
+        hint = "--instance-only proves the instance"
         if instance.network is NetworkKind.TCP:  # its encoding is too large for most instances
             hint = "`spectrace check` searches the instance"
         if error.hint:
             hint = f"{error.hint}; {hint}"
-        message = f"this cannot be proved for any size: {error.text}{location}"
+        message = f"{REFUSAL}{error.text}{location}"
         raise UnsupportedError(message, hint) from error
     except TooLarge as error:
         raise UnsupportedError(
@@ -720,7 +711,8 @@ def _search_unproved(result: Inductive | Bounded, claim: Claim, budget: Budget) 
 
     options, instance = result.options, claim.instance
     deadlock = options.deadlock and instance.may_deadlock and not result.covers_deadlocks
-    if deadlock or instance.refinements or (result.is_general and instance.model.limited):
+    is_open = deadlock or (result.is_general and instance.model.limited)
+    if (is_open and not options.is_explored) or instance.refinements:
         units = budget.units(claim.queries * SECONDS_PER_QUERY)
         settings = replace(settings_of(options), deadlock=deadlock)
         try:

@@ -53,7 +53,7 @@ def load_for_proof(
         return model, ()
     name = Path(lemmas.name).name
     if model.has_channel_ghosts and not unbounded:
-        return load(spec), (f"{name} is not used: its channel ghosts need --unbounded",)
+        return load(spec), (f"{name} is not used: its channel ghosts need a proof for any size",)
     if assumed := [x.text for x in model.assumes if model.is_in_lemma_file(x)]:
         try:
             bind(model, instance, sizes)

@@ -10,6 +10,7 @@ from spectrace.core.interface.commands import Size
 from spectrace.core.interface.errors import UsageError, arguments, suggest_name
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.core.interface.spec import Instance, Model
+from spectrace.proofs.smt.work import WorkAccount
 
 MAX_INDUCTION_STEPS = 10_000  # the k of k-induction
 DEFAULT_DEPTH = 20
@@ -62,6 +63,14 @@ class ProveArguments:
     """Whether cvc5 is asked to confirm a finished proof."""
     only: tuple[str, ...] = ()
     """If not empty, the only claims whose queries are asked."""
+    is_plain: bool = False
+    """Whether no flag has chosen between any size and the instance (strategy.py)."""
+    lemma_work: WorkAccount | None = None
+    """The counted work that a search for lemmas may do, if only `is_plain` has asked for it."""
+    is_explored: bool = False
+    """Whether a search has covered all states of the instance, and found no failure."""
+    strict: bool = False
+    """Whether a remark on what was not checked spoils a pass."""
 
     @property
     def end(self) -> float | None:
@@ -75,9 +84,9 @@ class ProveArguments:
             flags += ["--method", "bmc", "--depth", str(self.depth)]
         if self.method == "k-induction":
             flags += ["--method", "k-induction", "--k", str(self.k)]
-        if self.unbounded:
-            flags.append("--unbounded")
-        if self.find_lemmas:
+        if self.method == "induction" and not self.is_plain:
+            flags.append("--unbounded" if self.unbounded else "--instance-only")
+        if self.find_lemmas and not self.lemma_work:
             flags.append("--find-lemmas")
         if self.cvc5:
             flags.append("--cvc5")
@@ -101,6 +110,8 @@ def validate_options(options: ProveArguments, is_tla: bool = False) -> ProveArgu
         raise UsageError("--cvc5 confirms a proof by induction: omit --method bmc and --show")
     if options.write and is_tla and options.method != "induction":
         raise UsageError("--write is for a proof by induction: omit --method")
+    if options.write and options.is_plain and not (is_tla or options.only):
+        options = replace(options, find_lemmas=True)
     if options.write and not is_tla and (options.show or not options.find_lemmas):
         raise UsageError("--write adds found lemmas to the spec: use it with --find-lemmas")
     is_other = options.method == "bmc" or options.find_lemmas or options.show or options.cvc5
@@ -108,7 +119,9 @@ def validate_options(options: ProveArguments, is_tla: bool = False) -> ProveArgu
         text = "--only asks for a part of an induction with written lemmas, in a .spec"
         raise UsageError(text, "omit it, or --method bmc, --find-lemmas, --show and --cvc5")
     if options.show and not options.unbounded:
-        raise UsageError("--show epr needs a proof for any size: add --unbounded")
+        raise UsageError(
+            "--show epr is about a proof for any size: omit --instance-only and --method"
+        )
     return replace(
         options,
         timeout=arguments.validate_seconds(timeout=options.timeout),

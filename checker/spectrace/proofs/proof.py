@@ -29,6 +29,7 @@ from spectrace.core.interface.spec import (
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.cti import Cti
 from spectrace.proofs.smt.plan import Answered, ProofPlan, Query
+from spectrace.proofs.smt.work import WorkAccount
 
 
 @dataclass(frozen=True)
@@ -63,6 +64,10 @@ class Settings:
     """Gives an instance small capacities, with which a counterexample is found sooner."""
     only: tuple[str, ...] = ()
     """If not empty, only the queries about these properties are asked."""
+    is_explored: bool = False
+    """Whether a search has covered all states of the instance, and found no failure."""
+    lemma_work: WorkAccount | None = None
+    """Limits the search for lemmas, besides the deadline."""
 
 
 @dataclass(frozen=True)

@@ -456,9 +456,7 @@ def _explain_undecided(proof: Proof, answer: Answered) -> Iterator[str]:
         yield "  the limit came before it was tried in a finite instance; --only gives it more time"
         return
     else:
-        yield "  not shown to be inductive at any size, so a lemma may be missing"
-    if not (sizes or proof.instance.model.has_channel_ghosts):  # these need --unbounded
-        yield "  hint: without --unbounded, `prove` shows a state that a lemma has to exclude"
+        yield "  no finite instance has decided it either; a longer --timeout may decide it"
     obstacle = find_obstacle(proof, answer.query)
     if obstacle:
         yield f"  likely cause: the {obstacle.kind} at {obstacle.place}"

@@ -46,7 +46,34 @@ def withhold_pass(result: JudgedResult, lines: text.Lines) -> text.Lines:
     return [lines[0], headline, Text(f"  otherwise it {lines[1].plain}"), *lines[2:]]
 
 
-class ProofResult(JudgedResult):
+class ProofOutcome(JudgedResult):
+    """What strategy.py needs to know of a result, in either language."""
+
+    not_for_any_size = ""
+    """Why the proof for any size has failed, if this one has taken its place."""
+
+    @property
+    def is_final(self) -> bool:
+        """Would no proof of the instance alone change what the user has to do?"""
+        raise NotImplementedError
+
+    @property
+    def needs_instance(self) -> bool:
+        """Does the claim fail only without the bound, the order or the budgets of the instance?"""
+        raise NotImplementedError
+
+    def mark_interrupted(self) -> None:
+        raise NotImplementedError
+
+    def list_fallback(self, has_searched: bool) -> list[str]:
+        """The lines that say why the verdict is only about the instance."""
+        if not self.not_for_any_size or self.is_final:
+            return []
+        flags = "--unbounded" + " --find-lemmas" * has_searched
+        return [f"no proof for any size (`{flags}` shows more): {self.not_for_any_size}"]
+
+
+class ProofResult(ProofOutcome):
     """What the results of all methods share."""
 
     options: ProveArguments
@@ -303,6 +330,22 @@ class Inductive(ProofResult):
         is_sound = not (self.internal_errors or self.proof.interrupted)
         return is_sound and self.proof.verdict is Verdict.HOLDS
 
+    @property
+    def is_final(self) -> bool:
+        """A lemma may have been meant for one instance, so its violation at another is not."""
+        proof = self.proof
+        if not proof.counterexample:
+            return bool(self._hang or proof.is_part_proved)
+        is_lemma = proof.counterexample.result.property in proof.plan.lemmas
+        return not is_lemma or proof.counterexample.instance.sizes == proof.instance.sizes
+
+    @property
+    def needs_instance(self) -> bool:
+        search = self.lemma_search
+        is_artefact = bool(self.proof.artefact or (search and search.walk))
+        # The proof of the instance would go without such a lemma file.
+        return is_artefact and not self.proof.instance.model.has_channel_ghosts
+
     def add_failure(self, failure: SpecReport) -> None:
         """Takes a failure of the instance that the audit has met, outside of what was claimed."""
         # The verdict of the proof itself is about the properties that the solver was asked about.
@@ -348,7 +391,10 @@ class Inductive(ProofResult):
         cost = self._format_cost(queries, proof.seconds["encode"], proof.seconds["solve"], verbose)
         cost[1:1] = self.confirmation.list_lines(verbose) if self.confirmation else ()
         search = self.lemma_search
+        cost[:0] = self.list_fallback(self.options.find_lemmas)
         lemmas = lemma_report.format_report(search, verbose) if search else None
+        if search and self.options.lemma_work and search.is_final and not search.lemmas:
+            lemmas = None  # nobody has asked for the search, and it has nothing to add
         return report.format_report(proof, cost, lemmas, verbose, self._hang)
 
     def data(self) -> dict[str, Any]:
@@ -362,6 +408,7 @@ class Inductive(ProofResult):
             "verdict": str(self.verdict),
             "hang": hang and {"property": hang.result.property, "trace": hang.data()["trace"]},
             "cvc5": self.confirmation and asdict(self.confirmation),
+            "not_for_any_size": self.not_for_any_size,
             **(lemma_report.to_json(self.lemma_search) if self.lemma_search else {}),
         }
 

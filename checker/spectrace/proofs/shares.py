@@ -31,6 +31,12 @@ class Share(NamedTuple):
         return perf_counter() + self.allow(end)
 
 
+# The plain command
+BRIEF_SEARCH = Share(1 / 4, 30.0)  # work ends it, but a huge instance may take longer to compile
+ANY_SIZE = Share(2 / 3)  # the rest is for the instance
+SALVAGE_AFTER_WORK = Share(seconds=2.0)  # as SALVAGE, if counted work ends the search for lemmas
+AFTER_WORK = Share(seconds=7.0)  # likewise for AFTER_SEARCH
+
 # Asking the queries
 FIRST_SAMPLES = Share(1 / 4, 1.5)  # before a large proof, which would come late to a false lemma
 FIRST_LOWERED = Share(1 / 4, 1.5)  # for all parameters that may be zero or negative

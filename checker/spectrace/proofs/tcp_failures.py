@@ -92,7 +92,9 @@ def _explain(report: SpecReport) -> str:
     """Says why a claim fails only in the lowered spec, and what to do about it."""
     name = report.result.property
     is_lemma = any(x.name == name and x.kind == "lemma" for x in report.instance.properties)
-    remedy = "weaken or remove that lemma" if is_lemma else "no lemma can help, so omit --unbounded"
+    remedy = (
+        "weaken or remove that lemma" if is_lemma else "no lemma can help, so use --instance-only"
+    )
     return f"{name or 'an action'} fails {_describe_overtaking(report) or OF_LOWERING}; {remedy}"
 
 

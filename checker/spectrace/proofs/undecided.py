@@ -32,16 +32,16 @@ from spectrace.proofs.smt.unbounded.solving.hints import FAULTS, Hints
 # The hardest come first.
 ADVICE = {
     "recursion": "state the claim about a ghost variable that each step updates",
-    "product or quotient of unknowns": "state the linear fact that the step needs as a lemma",
+    "product or quotient of unknowns": "say it with the linear fact that the step needs",
     "remainder": "say it with comparisons, as in `0 if i == n - 1 else i + 1`",
-    "sum": "add lemmas about single summands, such as `a[n] >= 0` or `a[n] <= b[n]`",
+    "sum": "speak of single summands too, as in `a[n] >= 0` or `a[n] <= b[n]`",
     "filtered or sorted sequence": (
         "speak of positions in the original sequence instead, also in the spec if a step has it"
     ),
     "`exists` over sets": "name the set, as in `{x for x in S if …}`, or keep it in a ghost",
     "size of a set": "compare it only with parameters, or say with `subset` what the set contains",
     "number of messages": "count with the same pattern in all lemmas, or compare only with 0 and 1",
-    "maximum or minimum": "add a lemma that bounds every element",
+    "maximum or minimum": "say that it bounds every element, with `forall`",
     "`exists`": "keep its witness in a ghost variable, and name that instead",
     "quantifier": "name the lemmas that it needs with `uses`, split it, or raise --timeout",
 }

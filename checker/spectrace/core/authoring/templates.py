@@ -74,7 +74,7 @@ invariant Exclusive: forall a, b: Client. phase[a] == holding and phase[b] == ho
 reachable Held: exists c: Client. phase[c] == holding
 
 # `spectrace check FILE` explores the first instance. Remove the server's `require` to see it fail.
-# `spectrace prove FILE --find-lemmas` proves it without exploring.
+# `spectrace prove FILE` proves it for any number of clients.
 instance two: Client = 2
     expect holds
 

@@ -51,6 +51,7 @@ ARGUMENTS = {
     "--invariant": "invariants",
     "--find-lemmas": "find_lemmas",
     "--unbounded": "unbounded",
+    "--instance-only": "unbounded=false",
     "--config": "config",
     "--library": "library",
     "--faults": "faults",

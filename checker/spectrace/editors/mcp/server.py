@@ -180,7 +180,7 @@ def create_server(
     async def prove(
         spec: str,
         instance: str = "",
-        unbounded: bool = False,
+        unbounded: bool | None = None,
         sizes: Sizes = None,
         faults: str = "",
         config: str = "",
@@ -189,17 +189,18 @@ def create_server(
         invariants: Names = None,
         find_lemmas: bool = False,
     ) -> Json:
-        """Prove the properties of an instance by induction, without exploring it.
+        """Prove the properties by induction: for any size if possible, else for the instance.
 
         A property that is `not inductive` may still hold: it needs a lemma.
 
-        unbounded: prove them for every size.
+        unbounded: true tries only any size, and false only the instance.
         invariants: for TLA+, further definitions to prove, such as an inductive invariant.
-        find_lemmas: search for the lemmas that the proof needs.
+        find_lemmas: search longer for lemmas, and also beside written ones.
         """
         inputs = runner.open(spec, config, modules, library, instance, sizes, faults)
         flags = [f"--invariant={name}" for name in invariants or ()]
-        flags += ["--unbounded"] * unbounded + ["--find-lemmas"] * find_lemmas
+        flags += {True: ["--unbounded"], False: ["--instance-only"], None: []}[unbounded]
+        flags += ["--find-lemmas"] * find_lemmas
         return await runner.run_for_json("prove", inputs, flags + brief)
 
     @server.tool(annotations=READ_ONLY)

@@ -165,7 +165,7 @@ def _measure_prove(model: Model | Path, run: SweepRun) -> Row:
         run.sizes,
         time_limit=run.time_limit,
         max_memory=run.max_memory,
-        **PROVE.make_keywords(run),
+        **{"unbounded": False, **PROVE.make_keywords(run)},  # a sweep compares instances
     )
     common = {
         "verdict": str(outcome.verdict),

@@ -12,6 +12,7 @@ from spectrace.core.interface.commands import (
     parse_duration,
     reword,
 )
+from spectrace.core.interface.errors import UsageError
 from spectrace.proofs.api import prove
 from spectrace.proofs.options import DEFAULT_DEPTH, DEFAULT_K
 
@@ -21,8 +22,9 @@ FLAGS: list[Flag | str] = [
     reword("time_limit", "Stop after this time (with --find-lemmas: default 2m)."),
     *REPORT_FLAGS,
     "Common options",
-    Flag("--unbounded", "Prove for all sort sizes and bounds, not for one instance."),
-    Flag("--find-lemmas", "Search for the lemmas that the proof needs."),
+    Flag("--unbounded", "Prove only for any size, and for negative parameters too."),
+    Flag("--instance-only", "Prove only the instance, including that it has no deadlock."),
+    Flag("--find-lemmas", "Search longer for lemmas, and also beside written ones."),
     Flag(
         "--write",
         "Append the found lemmas to the spec, or to its lemma file. "
@@ -46,7 +48,7 @@ FLAGS: list[Flag | str] = [
     Flag("--k K", f"k-induction: states in the hypothesis (default {DEFAULT_K}).", least=1),
     Flag(
         "--timeout TIME",
-        "Time per query (bmc: in total; --unbounded: per attempt): 30s, 2m.",
+        "Time per query (bmc: in total; any size: per attempt): 30s, 2m.",
         parse=parse_duration,
     ),
     Flag(
@@ -59,16 +61,21 @@ FLAGS: list[Flag | str] = [
 
 
 @derive_flags(prove, FLAGS)
-def command(printer: Printer, **keywords: Any) -> int:
-    """Prove a spec's invariants with a solver, for one instance or for any size.
+def command(printer: Printer, unbounded: bool, instance_only: bool = False, **keywords: Any) -> int:
+    """Prove a spec's invariants with a solver: for any size if it can, and else for the instance.
 
-    By default it proves that the invariants hold initially and that every action preserves them;
-    `lemma` declarations strengthen the hypothesis. --method bmc instead searches for
-    counterexamples of up to --depth steps.
+    It proves that the invariants hold initially and that every action preserves them. `lemma`
+    declarations strengthen the hypothesis; without any, it searches for them, unless you give
+    --unbounded or --instance-only. --method bmc instead searches for counterexamples of up to
+    --depth steps.
 
     Exit codes: 0 holds, 1 usage, 2 error in the spec, 10 assumption fails, 11 deadlock,
     12 violated, 13 liveness violated, 15 not inductive, 20 undecided (also if bmc finds nothing)
     or something was not checked, 71 the audit or --cvc5 contradicts the proof, 75 evaluation error,
     130 interrupted.
     """
+    if unbounded and instance_only:
+        raise UsageError("--unbounded and --instance-only exclude each other", "omit both")
+    if unbounded or instance_only:
+        keywords["unbounded"] = unbounded
     return printer.run(lambda progress: prove(**keywords, progress=progress))

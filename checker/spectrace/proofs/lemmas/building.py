@@ -19,7 +19,13 @@ from spectrace.core.interface.spec import Instance, Model, Value, ir, types
 from spectrace.proofs.lemmas import terms as t
 from spectrace.proofs.lemmas.flows import COPIES, ITEM, KEY, Flows, ValueClass
 from spectrace.proofs.lemmas.patterns import type_text
-from spectrace.proofs.lemmas.phrases import MAX_NAMED, UNBINDABLE, compile_phrase, list_phrases
+from spectrace.proofs.lemmas.phrases import (
+    MAX_NAMED,
+    UNBINDABLE,
+    compile_phrase,
+    list_phrases,
+    list_variants,
+)
 from spectrace.proofs.lemmas.tables import NO_VALUE, Samples
 from spectrace.proofs.lemmas.terms import Application, Operator, Term, Variable
 from spectrace.proofs.lemmas.variables import (
@@ -46,6 +52,7 @@ class TermBuilder:
     ) -> None:
         self.is_ordered = is_ordered
         self.model = model
+        self._instances = instances
         self.samples = samples
         self.few_samples = Samples(samples.snapshots[:FEW_STATES])
         self.flows = Flows(model)
@@ -74,6 +81,16 @@ class TermBuilder:
     def earlier_samples(self) -> Samples:
         """The state before each of `few_samples`."""
         return self.few_samples.step_back([*self.first, *self.second, *self.third])
+
+    @cached_property
+    def variants(self) -> list[Term]:
+        """The invariants of the spec, each with one variable replaced by another."""
+        found: list[Term] = []
+        for phrase in list_variants(self.model):
+            with suppress(*UNBINDABLE):
+                operator, reads = compile_phrase(phrase, self._instances)
+                found.append(self.test(operator, *map(self.read, reads), cost=1))
+        return list(filter(self._is_defined, found))
 
     def apply(
         self,

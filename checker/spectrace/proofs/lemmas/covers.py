@@ -21,6 +21,7 @@ from spectrace.proofs.lemmas import terms
 from spectrace.proofs.lemmas.grammar import Grammar
 from spectrace.proofs.lemmas.tables import MAX_ROWS
 from spectrace.proofs.lemmas.terms import Evaluator, Scope, Term
+from spectrace.proofs.smt import work
 
 MAX_LITERALS = 7  # the longest lemmas of Bakery and of elections have six
 # The next three keep one search below about a second.
@@ -134,6 +135,7 @@ class BadRow:
         options &= reduce(and_, needs) | (1 << room) - 1
         while options and self._branches < MAX_BRANCHES:
             self._branches += 1
+            work.add_work(work.BRANCH)
             bit = options & -options
             options ^= bit
             allowed ^= bit

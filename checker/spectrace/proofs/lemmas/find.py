@@ -36,7 +36,7 @@ from spectrace.proofs import shares
 from spectrace.proofs.abstraction import OF_ORDER
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.induction import Attempt, EncodingTimeout, list_unanswered
-from spectrace.proofs.lemmas.gaps import GENERAL_GAP, describe_gaps, name_blocking_range
+from spectrace.proofs.lemmas.gaps import describe_gaps, name_blocking_range
 from spectrace.proofs.lemmas.obstacles import show_as_met, show_smallest
 from spectrace.proofs.lemmas.proving import ask_until_unproved, make_attempt
 from spectrace.proofs.lemmas.result import (
@@ -46,6 +46,8 @@ from spectrace.proofs.lemmas.result import (
     INTERRUPTED,
     OUT_OF_MEMORY,
     OUT_OF_TIME,
+    OUT_OF_WORK,
+    STOPPED,
     SWAMPED,
     VIOLATED,
     FoundLemmas,
@@ -58,6 +60,7 @@ from spectrace.proofs.lemmas.suspects import add_suspects
 from spectrace.proofs.proof import Proof, Settings, make_unencoded_proof
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Answered, Query
+from spectrace.proofs.smt.work import OutOfWork, charging
 from spectrace.proofs.walks import find_violation, may_walk
 
 SETBACKS = (TimeLimitExceeded, MemoryLimitExceeded, *UNSUPPORTED)  # end only one part of the report
@@ -83,9 +86,9 @@ def prove_with_search(
     first = make_attempt(
         instance, replace(settings, end=shares.FIRST_PROOF.end_before(end)), unbounded
     )
-    is_easy = unbounded and _is_proved_at_once(first)  # walks may take far longer to compile
     # Without the walks, the samples of the search find most violations too.
-    walks = not is_easy and may_walk(settings)
+    walks = may_walk(settings) and not settings.is_explored
+    walks = walks and not (unbounded and _is_proved_at_once(first))  # they take long to compile
     if walks and (violation := find_violation(instance, replace(settings, end=end))):
         first.encode_once()
         first.proof.counterexample = violation
@@ -102,13 +105,15 @@ def prove_with_search(
     remaining = end - perf_counter()
     reserved = max(shares.AFTER_SEARCH.allow(end), shares.AFTER_LONG_SEARCH.allow(end))
     finder = Finder(instance, settings, unbounded, remaining - reserved, status=status)
-    if gaps := describe_gaps(instance.model, ())[:MAX_ANNOUNCED]:
+    if gaps := describe_gaps(instance.model)[:MAX_ANNOUNCED]:
         status.announce(f"searching for lemmas, which cannot express {'; '.join(gaps)}")
     if unbounded:
         finder.settled = _list_settled(first.proof) if first.is_encoded else set()
     search = finder.run()
     if search.proof is not None:
         return search.proof, search
+    if settings.lemma_work:
+        end = shares.AFTER_WORK.end_before(end)
     proof = _choose_failed_proof(first, finder, end)
     _conclude(proof, finder)
     return proof, search
@@ -185,10 +190,8 @@ def _conclude(proof: Proof, finder: Finder) -> None:
         search.open = [_describe_obligation(proof, x.query) for x in proof.status("refuted")]
         add_suspects(proof)
         search.suspects = proof.suspects
-        search.gaps = describe_gaps(instance.model, search.suspects)
+        search.gaps = describe_gaps(instance.model, proof.relevant) if proof.cti else []
         search.advice = name_blocking_range(proof) or search.advice
-        if search.failure in (INEXPRESSIBLE, SWAMPED) and not search.gaps:
-            search.gaps = [GENERAL_GAP]
 
 
 def _list_settled(proof: Proof) -> set[str]:
@@ -220,9 +223,13 @@ class Finder(LemmaSearch):
         try:
             with (
                 enforce_deadline(self.end),
+                charging(self.settings.lemma_work),
                 recording_bugs(self.result.internal_errors, "search for lemmas"),
             ):
                 self.result.failure = self._search()
+        except OutOfWork:
+            self.result.failure = OUT_OF_WORK
+            self.last_end = shares.SALVAGE_AFTER_WORK.end_before(self.last_end)
         except TimeLimitExceeded:
             self.result.failure = OUT_OF_TIME
         except MemoryLimitExceeded:
@@ -295,7 +302,7 @@ class Finder(LemmaSearch):
             return
         self.search.solvers[0].end = self.last_end
         with suppress(*SETBACKS):
-            if self.result.failure in (INTERRUPTED, OUT_OF_TIME, OUT_OF_MEMORY):
+            if self.result.failure in STOPPED:
                 self._write(self.search.list_current())
                 self.result.candidates = self.result.conditions
                 self.result.lemmas, self.are_inductive = [], True

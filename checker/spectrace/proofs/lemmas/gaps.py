@@ -11,22 +11,15 @@ from collections.abc import Collection, Iterator
 
 from spectrace.core.interface.spec import Model, ir, statements, types, walk_with_definitions
 from spectrace.proofs.account import describe_recursion
-from spectrace.proofs.lemmas.covers import MAX_LITERALS
 from spectrace.proofs.proof import Proof
 
-GENERAL_GAP = (
-    f"a lemma with more than {MAX_LITERALS} conditions, with nested quantifiers, "
-    "or about earlier states"
-)
 
+def describe_gaps(model: Model, relevant: Collection[str] | None = None) -> list[str]:
+    """Returns the texts of the gaps; by default, of all.
 
-def describe_gaps(model: Model, suspects: Collection[str]) -> list[str]:
-    """Returns the texts of the gaps that concern the suspects, or all if none does.
-
-    suspects: the variables and messages that the missing lemma seems to be about (suspects.py).
+    relevant: the variables and messages on which a counterexample to induction depends.
     """
-    gaps = list(_of_arithmetic(model))
-    texts = [text for name, text in gaps if name in suspects] or [text for _, text in gaps]
+    texts = [text for name, text in _of_arithmetic(model) if relevant is None or name in relevant]
     return list(dict.fromkeys([*describe_recursion(model), *texts]))
 
 

@@ -99,7 +99,7 @@ def fails_in_sample(instance: Instance) -> bool:
 
 
 def _list_walked(proof: Proof, given: Instance) -> Iterator[Instance]:
-    if not proof.is_walked:
+    if not (proof.is_walked or (proof.settings.is_explored and not given.model.source.lemmas)):
         yield given
     if proof.scope is not None and not proof.stopped:
         # A lemma is the likelier cause of a counterexample to induction, and the user is waiting.

@@ -12,6 +12,7 @@ from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache
+from itertools import permutations
 
 from spectrace.core.interface.errors import BindError
 from spectrace.core.interface.spec import (
@@ -31,14 +32,20 @@ from spectrace.core.interface.spec import (
     types,
     walk_with_definitions,
 )
-from spectrace.proofs.lemmas.conditions import find_conditions, find_constant_conditions, to_pattern
+from spectrace.proofs.lemmas.conditions import (
+    find_conditions,
+    find_constant_conditions,
+    get_text,
+    to_pattern,
+)
 from spectrace.proofs.lemmas.patterns import Expression, Pattern, slot_text, type_check, type_text
 from spectrace.proofs.lemmas.terms import INSTANCE, UNDEFINED, Operator
-from spectrace.proofs.lemmas.variables import name_entry
+from spectrace.proofs.lemmas.variables import list_stored, name_entry
 from spectrace.proofs.smt.expr import FiniteExpressions
 from spectrace.proofs.smt.terms import Sym
 
 MAX_PHRASES = 24  # each is evaluated in Python for every distinct sample
+MAX_VARIANTS = 60  # likewise, but only once a claim needs a costly clause
 MAX_SLOTS = 2  # of a condition; a definition may have more, since the user has chosen them
 MAX_QUANTIFIED_SLOTS = 4  # as in `exists z: Zone. (a, b, c, d, z) in table`
 MAX_NESTED = 2  # quantifiers in a condition; with more, a proof tends to need finite sizes
@@ -70,6 +77,35 @@ def list_phrases(model: Model) -> list[Expression]:
     given = *_list_calls(model), *find_constant_conditions(model), *_list_byzantine(model)
     given += tuple(_list_keys(model))
     return type_check(model, list(dict.fromkeys([*given, *usable[:MAX_PHRASES]])))
+
+
+def list_variants(model: Model) -> list[Expression]:
+    """Returns each invariant with one variable replaced by another of its type."""
+    stored = [model.vars[name] for name in list_stored(model)]
+    patterns = []
+    for claim in model.properties:
+        span = claim.expr.span
+        if claim.kind != "invariant" or not span or _reads_transit(model, claim.expr):
+            continue
+        text = get_text(model, span)
+        for old, new in permutations(stored, 2):
+            owner, _, name = old.name.rpartition(".")
+            read = rf"(?<![.\w])({re.escape(owner)}\.)?{re.escape(name)}\b"
+            if _shape(old.type) == _shape(new.type) and re.search(read, text):
+                patterns.append(Pattern(f"({re.sub(read, new.name, text)})"))
+    return type_check(model, patterns[:MAX_VARIANTS])
+
+
+def _shape(t: types.Type) -> tuple[object, ...]:
+    """Reduces a type to what it has in common with others that differ only in their limits."""
+    name = t.name if isinstance(t, types.Sort | types.Enum | types.Record) else ""
+    return type(t), name, *map(_shape, types.children(t))
+
+
+def _reads_transit(model: Model, condition: ir.Expr) -> bool:
+    """Does it depend on the messages that are under way, which no phrase can?"""
+    kinds = ir.InFlight, ir.Enabled, *(() if model.network.kind == "set" else (ir.Sent,))
+    return any(isinstance(x, kinds) for x in walk_with_definitions(model, condition))
 
 
 def _has_few_slots(pattern: Pattern) -> bool:
@@ -129,13 +165,8 @@ def _open_variable(model: Model, pattern: Pattern) -> Iterator[Pattern]:
 
 def _is_new(model: Model, condition: ir.Expr) -> bool:
     """Does an expression count, compute or quantify, other than over messages in transit?"""
-    is_new = False
     for node in walk_with_definitions(model, condition):
         match node:
-            case ir.Sent() if model.network.kind != "set":
-                return False
-            case ir.InFlight() | ir.Enabled():
-                return False
             case (
                 ir.Quant()
                 | ir.Fold()
@@ -146,8 +177,8 @@ def _is_new(model: Model, condition: ir.Expr) -> bool:
                 | ir.Apply(op="len", args=(ir.Expr(types.Set()),))
                 | ir.Apply(op="add" | "sub", args=(_, ir.Read() | ir.Local() | ir.Apply()))
             ):
-                is_new = True
-    return is_new
+                return not _reads_transit(model, condition)
+    return False
 
 
 def compile_phrase(phrase: Expression, instances: Sequence[Instance]) -> tuple[Operator, list[str]]:

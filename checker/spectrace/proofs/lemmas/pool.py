@@ -31,6 +31,7 @@ from spectrace.proofs.lemmas.solver import Counterexample
 from spectrace.proofs.lemmas.tables import Samples
 from spectrace.proofs.lemmas.terms import Clause, Evaluator, Scope, Term
 from spectrace.proofs.lemmas.variables import RECEIVER, SENDER
+from spectrace.proofs.smt.work import check_work
 
 USUAL_VARIABLES = 3
 MAX_FURTHER = 250  # scopes beside the usual ones; enough for five variables of five sorts
@@ -97,6 +98,7 @@ class Pool:
 
         found: list[_Candidate] = []
         for budget in count(1):
+            check_work()
             for scope, cost in scopes.items():
                 least = cost + LITERAL_COST * (len(scope) > 1 and scope[-1].is_key)
                 level = _choose_level(scope, budget, budget - cost)

@@ -150,5 +150,7 @@ class LemmaProver:
         # The ghosts change the variables and steps too. A lowered `network tcp` has none of these.
         if self.result.needs_lemma_file and LAST_CONNECTION not in model.params:
             model = replace(loaded, instances=model.instances, capacities=model.capacities)
-            model = replace(model, has_whole_logs=self.model.has_whole_logs)
+            model = replace(
+                model, assumes=self.model.assumes, has_whole_logs=self.model.has_whole_logs
+            )
         return replace(model, properties=(*self.model.properties, *lemmas))

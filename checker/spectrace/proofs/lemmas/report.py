@@ -75,7 +75,9 @@ def format_candidates(conditions: list[str]) -> text.Lines:
 
 def _format_lemmas(search: FoundLemmas, heading: str) -> text.Lines:
     place = "the spec's lemma file" if search.needs_lemma_file else "the spec"
-    advice = f"added to {search.written_to}" if search.written_to else f"add to {place}"
+    advice = (
+        f"added to {search.written_to}" if search.written_to else f"add to {place}, as --write does"
+    )
     return [
         Text.assemble((f"{heading}; {advice}", text.BOLD), ":"),
         Text(""),

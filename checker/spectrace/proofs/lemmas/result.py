@@ -14,7 +14,9 @@ from spectrace.proofs.proof import Proof
 # The reasons why a search ends without a proof, as the report states them.
 INTERRUPTED = "interrupted"
 OUT_OF_TIME = "time limit reached"
+OUT_OF_WORK = "the search has used up its work; --find-lemmas goes on until --time-limit"
 OUT_OF_MEMORY = "memory limit reached"
+STOPPED = (INTERRUPTED, OUT_OF_TIME, OUT_OF_WORK, OUT_OF_MEMORY)
 BUG = "an internal error has ended the search"
 VIOLATED = "a property is violated"
 ARTEFACT = "no lemma can help, for the reason given above"
@@ -105,17 +107,17 @@ class FoundLemmas:
 
     @property
     def is_out_of_time(self) -> bool:
-        return self.failure == OUT_OF_TIME
+        return self.failure in (OUT_OF_TIME, OUT_OF_WORK)
 
     @property
     def is_too_large(self) -> bool:
         """Might smaller instances have helped?"""
-        return self.failure in (NO_INSTANCE, OUT_OF_TIME, OUT_OF_MEMORY)
+        return self.failure in (NO_INSTANCE, OUT_OF_TIME, OUT_OF_WORK, OUT_OF_MEMORY)
 
     @property
     def is_exhausted(self) -> bool:
         """Has the search failed for another reason than the effort that it takes?"""
-        return self.failure not in ("", INTERRUPTED, OUT_OF_TIME, OUT_OF_MEMORY, SWAMPED)
+        return self.failure not in ("", *STOPPED, SWAMPED)
 
     @property
     def can_be_written(self) -> bool:

@@ -40,6 +40,7 @@ from spectrace.proofs.sizes import format_sizes, open_sizes
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Query
 from spectrace.proofs.smt.timeouts import counting_work
+from spectrace.proofs.smt.work import check_work
 from spectrace.proofs.walks import explain_walk, find_violation
 
 MAX_ROUNDS = 8  # of one run; with counters, more clauses can always fit one more instance
@@ -99,7 +100,7 @@ class LemmaSearch(LemmaProver):
                     return _describe_violation(violated.instance) + ("" if is_real else IN_A_WALK)
             if effort is EFFORTS[0] and setup is setups[-1]:
                 # The claim may simply be false, in a state that the samples have missed.
-                if self._explore(self.instance):
+                if not self.settings.is_explored and self._explore(self.instance):
                     return _describe_violation(self.instance)
                 if self.unbounded and not setup.is_ordered:
                     self.artefact = find_artefact(self.instance, self.settings)
@@ -152,6 +153,7 @@ class LemmaSearch(LemmaProver):
         doubts: Counter[Target] = Counter()
         for number in range(1, MAX_ROUNDS + 1):
             while search.advance():
+                check_work()
                 count = format_count(len(search.list_current()), "lemma")
                 self.status.update(f"{count} so far; still open: {search.name_open_claim()}")
             if search.failure:
@@ -167,6 +169,7 @@ class LemmaSearch(LemmaProver):
                 raise
             if self.result.proof:
                 return ""
+            check_work()
             if proof is None:
                 continue
             failed = [x.query for x in (*proof.status("refuted"), *proof.status("unknown"))]

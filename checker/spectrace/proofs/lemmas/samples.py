@@ -30,6 +30,7 @@ from spectrace.core.interface.spec import (
 from spectrace.proofs.lemmas.starts import draw_initial_states
 from spectrace.proofs.lemmas.terms import INSTANCE, PARENT, Snapshot, list_fields
 from spectrace.proofs.lemmas.variables import list_identities, list_stored, name_entry, spell
+from spectrace.proofs.smt import work
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS
 
 WALK_STEPS = 100  # enough for a few rounds of a protocol; later walks continue earlier ones
@@ -225,6 +226,7 @@ class Walker:
                 if self.checks:
                     raise Violated(self.instance, self._snapshots.get(id(self._current))) from error
             idle = idle + 1 if len(self.states) == known else 0
+        work.add_work(work.TRY * self.tries)
         return list(islice(self._snapshots.values(), first, None))
 
     def _walk(self) -> None:

@@ -41,6 +41,7 @@ MAX_SIMILAR = 3  # earlier counterexamples that a new clause should exclude too,
 MAX_SWAPS = 8
 CLAIM_COST = 4  # by which a clause in the proof of a claim may exceed the limit of its run
 MAX_RETAINED_COST = 5  # of the clauses that the next run begins with, which are seldom false
+VARIANT_COST = 10  # of an invariant about another variable
 MAX_TRIED = 60  # clauses of a failed search, of which the inductive ones are sorted out
 MAX_KEPT = 12  # of these, beside those that their proofs use; the prover has little time left
 SAMPLING_INTERVAL = 24  # counterexamples, which take as long as one sample
@@ -340,6 +341,8 @@ class Strengthening:
         clause = self.pool.find_excluding(found, similar, costs, spare.cost if spare else max_cost)
         if spare and not clause:
             self._spare.remove(clause := spare)
+        if not clause or clause.cost > VARIANT_COST:
+            clause = self._find_variant(found) or clause
         if clause in self.clauses:  # a partial phrase may have another value for the solver
             self.ban([clause])
         elif clause:
@@ -362,6 +365,18 @@ class Strengthening:
         self._until_sampling -= 1
         if not self._until_sampling:
             self._sample()
+
+    def _find_variant(self, found: Counterexample) -> Clause | None:
+        """Returns an invariant about another variable that excludes a counterexample."""
+        pool = self.pool
+        for atom in pool.grammar.variants:
+            clause = Clause((), ((atom, True),), VARIANT_COST)
+            is_new = clause not in self.clauses and frozenset(clause.literals) not in pool.banned
+            if is_new and not found.before.satisfies(clause):
+                is_admitted = all(x.satisfies(clause) for x in pool.admitted)
+                if is_admitted and not any(x.refute(clause) for x in pool.samples):
+                    return clause
+        return None
 
     def _sample(self) -> None:
         for samples in islice(self._samples, 1):

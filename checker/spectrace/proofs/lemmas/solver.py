@@ -23,9 +23,9 @@ from spectrace.proofs.lemmas.steps import Step
 from spectrace.proofs.lemmas.terms import Clause, Evaluator
 from spectrace.proofs.smt import direct
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, either, is_true_in, negation, term
-from spectrace.proofs.smt.interrupts import run_solver
+from spectrace.proofs.smt.interrupts import read_resources, run_solver
 from spectrace.proofs.smt.terms import TooLarge, at_most
-from spectrace.proofs.smt.timeouts import NO_TIMEOUT, read_resources, why_stopped
+from spectrace.proofs.smt.timeouts import NO_TIMEOUT, why_stopped
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
 PATIENCE = 10  # times the usual conflicts, once the prover has left a query open

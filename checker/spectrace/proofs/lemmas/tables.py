@@ -23,6 +23,7 @@ from spectrace.core.interface.spec import Value, types
 from spectrace.proofs.lemmas import terms
 from spectrace.proofs.lemmas.samples import measure
 from spectrace.proofs.lemmas.terms import UNDEFINED, Assignment, Clause, Snapshot, Term, Variable
+from spectrace.proofs.smt import work
 from spectrace.proofs.smt.terms import TooLarge
 
 Column = NDArray[Any]  # of integers
@@ -146,6 +147,7 @@ class Table:
     def evaluate(self, term: Term) -> Column:
         if term not in self._columns:
             column = self._compute(term)
+            work.add_work(work.COLUMN + work.CELL * len(column))
             is_truth = isinstance(term.type, types.Bool)
             self._columns[term] = column.astype(np.int8 if is_truth else np.int32, copy=False)
         return self._columns[term]
@@ -256,6 +258,7 @@ class Table:
         operands = [map(decode, self.evaluate(x)[examples[used]].tolist()) for x in term.args]
         cases = zip(*operands, strict=True) if operands else [()]
         compute = term.operator.compute
+        work.add_work(work.CALL * len(used))
         results = np.zeros(size, np.int32)
         results[used] = self.samples.encode(
             [UNDEFINED if UNDEFINED in x else compute(*x) for x in cases]

@@ -10,7 +10,7 @@ from collections.abc import Callable, Collection, Iterable
 import z3
 
 from spectrace.core.interface.runtime import active_meter
-from spectrace.proofs.smt import direct
+from spectrace.proofs.smt import direct, work
 from spectrace.proofs.smt.direct import boolean, connect
 
 type Bit = bool | z3.BoolRef
@@ -61,6 +61,7 @@ def _connect(make: Callable[..., z3.Ast], terms: Collection[z3.BoolRef]) -> z3.B
     """Builds a conjunction or disjunction, and counts it for `Settings.max_terms`."""
     if meter := active_meter():
         meter.spend(1)
+    work.add_work(work.TERM)
     return connect(make, terms)
 
 

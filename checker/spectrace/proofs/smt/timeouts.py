@@ -23,6 +23,7 @@ from spectrace.core.interface.runtime import (
     perf_counter,
 )
 from spectrace.proofs.smt.interrupts import run_solver
+from spectrace.proofs.smt.work import check_work
 
 # a query that got less than this share of its time-out as processor time is repeated
 MIN_SHARE = 0.7
@@ -47,11 +48,6 @@ def is_counting_work() -> bool:
     return _COUNTED_UNTIL.get() is not None
 
 
-def read_resources(solver: z3.Solver) -> int:
-    """Returns the resources that all solvers have used so far."""
-    return int(solver.statistics().get_key_value("rlimit count"))
-
-
 def count_resources(seconds: float | None) -> int | None:
     """Returns the resources for which a time-out stands; None if it is a time."""
     if seconds is None or not is_counting_work():
@@ -71,6 +67,7 @@ def check(
     rlimit: the solver's own limit, if it has one. Raises KeyboardInterrupt.
     """
     if resources := count_resources(seconds):
+        check_work()
         left = cap_timeout(end, cap_timeout(_COUNTED_UNTIL.get(), None))
         solver.set("rlimit", min(resources, rlimit or resources))
         try:

@@ -342,7 +342,7 @@ class Attempt:
         try:
             if is_from_start:
                 confirmed = confirm(self.bridge, report.instance, trace.states, True)
-                result.counterexample = make_report(confirmed)
+                result.set_counterexample(confirmed)
             else:
                 result.cti = make_report(self._confirm_step(result, report.instance, trace))
             result.doubt = ""
@@ -503,7 +503,7 @@ class Attempt:
         except KeyboardInterrupt:
             translated.mark_interrupted()
         if found:
-            result.counterexample = make_report(found)
+            result.set_counterexample(found)
             result.cti = None
 
     def _splice_cti(self, result: TlaProof, proof: Proof) -> None:
@@ -815,8 +815,10 @@ def _announcing_delay(request: Request) -> Iterator[None]:
 
 
 @with_wide_integers
-def prove_module(request: Request, prover: Prover, budget: Budget | None) -> TlaProof:
-    """Proves the module, or checks it up to a bound, in the steps described above.
+def prove_module(
+    request: Request, prover: Prover, budget: Budget | None
+) -> tuple[Attempt, TlaProof]:
+    """Proves the module, or checks it up to a bound, in the first three steps described above.
 
     The caller must hold the lock on Z3. Raises UnsupportedError for what has no translation.
     """
@@ -835,7 +837,7 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
             and request.options.unbounded
             and (refuted := first.refute_unencoded()) is not None
         ):
-            return refuted
+            return first, refuted
         raise
     translated = result.translated
     if request.options.unbounded and isinstance(translated, Inductive):
@@ -846,14 +848,19 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
             attempt.retry_as_configured(result, translated.proof)
     attempt.complete(result, budget)
     result.omissions += attempt.list_audit_gaps(result, budget)
-    options = request.options
+    return attempt, result
+
+
+@with_wide_integers
+def finish_proof(attempt: Attempt, result: TlaProof, prover: Prover) -> None:
+    """Asks cvc5, and writes the files, if the options say so."""
+    options, translated = attempt.request.options, result.translated
     if options.cvc5 and isinstance(translated, Inductive) and result.verdict_exit == Exit.OK:
         confirm_proof(translated, attempt.weakest or translated.proof, attempt.word_queries())
         result.omissions += translated.confirmation.list_gaps() if translated.confirmation else ()
     attempt.keep_lemmas(result, prover)  # after cvc5, as its second proof may use all the time
     if options.write and isinstance(translated, Inductive) and result.verdict_exit == Exit.OK:
         attempt.write_tlc_check(result)
-    return result
 
 
 @with_wide_integers
@@ -894,7 +901,7 @@ def _refuse(request: Request, error: Untranslatable) -> UnsupportedError:
     if request.options.unbounded:
         with suppress(Untranslatable, UnsupportedError):
             translate(replace(request, options=replace(request.options, unbounded=False)))
-            hint += ", and `spectrace prove` without --unbounded accepts it"
+            hint += ", and `spectrace prove --instance-only` accepts it"
     elif request.options.method == "induction":
         with suppress(Untranslatable, UnsupportedError):
             translate(replace(request, options=replace(request.options, unbounded=True)))

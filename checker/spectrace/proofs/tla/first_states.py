@@ -1,4 +1,4 @@
-"""Searches the configuration of a TLA+ module for failures that its proof says nothing about."""
+"""Searches the configuration of a TLA+ module for failures, before its proof and after it."""
 
 from __future__ import annotations
 
@@ -6,12 +6,53 @@ from contextlib import suppress
 from dataclasses import replace
 
 from spectrace.core.interface.errors import BindError, UnsupportedError
-from spectrace.core.interface.loading import OpenModel
+from spectrace.core.interface.files import Source
+from spectrace.core.interface.loading import OpenModel, bind
 from spectrace.core.interface.reports import NO_DEADLOCK, Cause, find_declared, leave_to_check
 from spectrace.core.interface.runtime import Limits, MemoryLimitExceeded, TimeLimitExceeded
-from spectrace.core.interface.tla import Formula, TlaReport, find_early_failure
+from spectrace.core.interface.search import Result, Verdict
+from spectrace.core.interface.spec import load_model
+from spectrace.core.interface.tla import Formula, Model, TlaReport, find_early_failure
 from spectrace.proofs import account, shares
+from spectrace.proofs.options import ProveArguments
+from spectrace.proofs.proof import Settings, make_unencoded_proof
+from spectrace.proofs.result import Inductive
+from spectrace.proofs.strategy import Searched
 from spectrace.proofs.tla.result import TlaProof
+from spectrace.proofs.tla.theorem import Theorem
+
+
+def search_briefly(
+    opened: OpenModel, options: ProveArguments, compiles: bool
+) -> Searched[TlaProof]:
+    """Looks for a violation of safety or a deadlock. Raises KeyboardInterrupt."""
+    model = replace(_without_reductions(opened.model), temporal_properties=())
+    limits = Limits(options.max_states, None, options.max_memory)
+    end = shares.BRIEF_SEARCH.end_before(options.end)
+    found = None
+    with suppress(BindError, UnsupportedError, TimeLimitExceeded, MemoryLimitExceeded):
+        found = find_early_failure(opened, model, limits, end, compiles)
+    if found is None or not found.reporter:
+        return Searched(None, found is not None and found.verdict is Verdict.HOLDS)
+    if found.verdict is Verdict.DEADLOCK and options.unbounded and not options.is_plain:
+        return Searched()  # the proof of safety is still wanted
+    report = found.reporter(found)
+    assert isinstance(report, TlaReport)
+    # The module may have no translation, so an empty spec stands for it.
+    options = replace(options, unbounded=options.unbounded and not options.is_plain)
+    empty = bind(load_model(Source("untranslated", "protocol untranslated\nvar x: bool = false\n")))
+    proof = make_unencoded_proof(empty, Settings(), options.unbounded)
+    configured = TlaReport(opened.model, opened.evaluator, Result(Verdict.UNKNOWN))
+    names = [x.name for x in model.safety_properties]
+    theorem = Theorem(names, {}, {}, [], [], [], [], [], [], [], [], [])
+    result = TlaProof(configured, theorem, Inductive(options, proof), str, report)
+    result.warnings = [*options.warnings, *model.warnings]
+    return Searched(result)
+
+
+def _without_reductions(model: Model) -> Model:
+    """A VIEW or a SYMMETRY could hide a failure, and a proof ignores them too."""
+    return replace(model, postconditions=(), periodic=None, view=None, symmetry=None)
 
 
 def search_unproved(opened: OpenModel, result: TlaProof) -> None:
@@ -22,16 +63,11 @@ def search_unproved(opened: OpenModel, result: TlaProof) -> None:
     def select(formulas: tuple[Formula, ...]) -> tuple[Formula, ...]:
         return tuple(x for x in formulas if x.name not in result.theorem.properties)
 
-    # A VIEW or a SYMMETRY could hide a failure, and the proof has ignored them too.
     model = replace(
-        model,
+        _without_reductions(model),
         invariants=select(model.invariants),
         action_properties=select(model.action_properties),
         temporal_properties=tuple(x for x in model.temporal_properties if x.name not in declared),
-        postconditions=(),
-        periodic=None,
-        view=None,
-        symmetry=None,
         check_deadlock=model.check_deadlock and not result.covers_deadlocks,
     )
     subjects = {x.name for x in model.properties}

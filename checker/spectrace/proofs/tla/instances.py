@@ -24,6 +24,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import nullcontext, suppress
 from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import chain, count, islice
 from math import comb
 from typing import Any
@@ -65,7 +66,7 @@ from spectrace.proofs import shares
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.reachability import search_counterexample
 from spectrace.proofs.sizes import vary_sizes
-from spectrace.proofs.tla.constants import Constants
+from spectrace.proofs.tla.constants import Constants, list_claims
 from spectrace.proofs.tla.translation import forms
 from spectrace.proofs.tla.translation.bags import to_bag
 from spectrace.proofs.tla.translation.bounds import TOP
@@ -225,6 +226,8 @@ class TlaInstance:
         terms = {name: self.fill_in(term) for name, term in constants.terms.items()}
         # A constant whose symbol has no value here keeps its configured one.
         terms = {name: term for name, term in terms.items() if not forms.find_symbols([term])}
+        self.load_whole = partial(constants.load, terms)
+        self.lemmas = bridge.translation.problem.lemmas
         if load:
             self.unlimited = load(terms)
         else:
@@ -346,6 +349,24 @@ class Counterexample:
 
     instance: TlaInstance
     failure: Failure
+
+    def is_beyond(self) -> bool:
+        """Does it say nothing against the module's own claims within its constraints?"""
+        tla, formula, behaviour = self.instance, self.failure.formula, self.failure.behaviour
+        assert behaviour
+        whole = tla.load_whole()
+        on_states, on_steps = list_claims(whole)
+        own = {x.name for x in (*on_states, *on_steps)} - set(tla.lemmas)
+        if formula and formula.name not in own:
+            return True
+        inspector = Inspector(whole.model, silence(Evaluator(whole.model)))
+        states = behaviour.states[:-1]  # the first state beyond a constraint is still checked
+        with suppress(EvaluationError):
+            return not all(
+                inspector.allows_step(states[i - 1], x, i) if i else inspector.allows_state(x, 1)
+                for i, x in enumerate(states)
+            )
+        return False
 
 
 class Unconfirmed(Exception):

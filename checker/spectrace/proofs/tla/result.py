@@ -32,7 +32,6 @@ from typing import Any
 from spectrace.core.interface.errors import VERDICTS, Exit, StopCause, format_bugs
 from spectrace.core.interface.reports import (
     DeclaredIn,
-    JudgedResult,
     NotChecked,
     Text,
     demand_check,
@@ -49,7 +48,7 @@ from spectrace.core.interface.tla import ShownBehaviour, TlaReport, with_wide_in
 from spectrace.proofs import report as typed_report
 from spectrace.proofs.lemmas.report import format_candidates
 from spectrace.proofs.lemmas.result import VIOLATED, FoundLemmas
-from spectrace.proofs.result import Bounded, Inductive, withhold_pass
+from spectrace.proofs.result import Bounded, Inductive, ProofOutcome, withhold_pass
 from spectrace.proofs.smt.plan import PRESERVED, STEP
 from spectrace.proofs.tla.audit import TranslationAudit
 from spectrace.proofs.tla.instances import Counterexample
@@ -80,7 +79,7 @@ def make_report(counterexample: Counterexample) -> TlaReport:
 
 
 @dataclass
-class TlaProof(JudgedResult):
+class TlaProof(ProofOutcome):
     """The result of a proof, or of bounded model checking, of a TLA+ module."""
 
     configured: TlaReport
@@ -119,6 +118,23 @@ class TlaProof(JudgedResult):
     """With `write`, how the proof failed when it was repeated from the text of the found lemmas."""
     limits_numbers: bool = False
     """Whether a range stands for `Nat` in the finite instances of the translation."""
+    is_beyond_configuration: bool = False
+    """Whether `counterexample` leaves a constraint, or only breaks a lemma with other constants."""
+
+    def set_counterexample(self, found: Counterexample) -> None:
+        self.counterexample = make_report(found)
+        self.is_beyond_configuration = self.translated.options.unbounded and found.is_beyond()
+
+    @property
+    def is_final(self) -> bool:
+        return bool(self.counterexample) and not self.is_beyond_configuration
+
+    @property
+    def needs_instance(self) -> bool:
+        return bool(self.counterexample) and self.is_beyond_configuration
+
+    def mark_interrupted(self) -> None:
+        self.translated.mark_interrupted()
 
     @property
     def lemma_search(self) -> FoundLemmas | None:
@@ -250,6 +266,7 @@ class TlaProof(JudgedResult):
         if self.lemma_file:
             conditions.append(f"with the lemmas in {self.lemma_file}")
         yield from text.join_lines(conditions, verbose or self.provisional is not Verdict.HOLDS)
+        yield from self.list_fallback(self.translated.options.find_lemmas)
         if self.exit == Exit.INTERRUPTED:
             yield f"stopped by {text.name_stop_cause(StopCause.INTERRUPT)}"
         if self.provisional is Verdict.UNKNOWN and isinstance(self.translated, Inductive):
@@ -416,6 +433,7 @@ class TlaProof(JudgedResult):
             "lemma_file": self.lemma_file,
             "written_to": self.written_to,
             "not_written": self.not_written,
+            "not_for_any_size": self.not_for_any_size,
             "tlc_files": self.tlc_files,
             "translation_audit": self.translation_audit and asdict(self.translation_audit),
             "warnings": self.warnings,

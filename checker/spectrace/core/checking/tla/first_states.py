@@ -46,15 +46,17 @@ class StateMeter(Meter):
 
 
 def find_early_failure(
-    opened: OpenModel, model: Model, limits: Limits, end: float
+    opened: OpenModel, model: Model, limits: Limits, end: float, compiles: bool = True
 ) -> Result | None:
     """Searches `model`, which is that of `opened` with fewer claims.
+
+    compiles: whether machine code and walks go on where the evaluator ends.
 
     Returns None if the evaluator fails or cannot expand a state, since a proof takes more.
     Raises TimeLimitExceeded, MemoryLimitExceeded, KeyboardInterrupt and the errors of `check`.
     """
     result = None
-    for conclusion in _search(opened, model, limits, end):
+    for conclusion in _search(opened, model, limits, end, compiles):
         if conclusion.failure:
             is_error = conclusion.failure.error is not None
             return None if is_error else _open(opened, model).report(conclusion, SearchOptions())
@@ -70,7 +72,9 @@ def _open(opened: OpenModel, model: Model) -> TlaModel:
     return TlaModel(opened, {})
 
 
-def _search(opened: OpenModel, model: Model, limits: Limits, end: float) -> Iterator[TlaConclusion]:
+def _search(
+    opened: OpenModel, model: Model, limits: Limits, end: float, compiles: bool
+) -> Iterator[TlaConclusion]:
     safety = replace(model, temporal_properties=())
     evaluator = _open(opened, safety).opened.evaluator
     max_depth = REFERENCE_DEPTH if limits.max_depth is None else limits.max_depth
@@ -80,7 +84,7 @@ def _search(opened: OpenModel, model: Model, limits: Limits, end: float) -> Iter
     raise_if_stopped(found.stopped_by)
     is_large = found.stopped_by in (StopCause.WORK, StopCause.DEPTH)
     expanded = found.distinct - evaluator.statistics.queue - is_large  # the last may be unfinished
-    if is_large and expanded < 1:
+    if is_large and (expanded < 1 or not compiles):
         return
 
     def choose_options(cost: int) -> SearchOptions:
@@ -93,7 +97,9 @@ def _search(opened: OpenModel, model: Model, limits: Limits, end: float) -> Iter
     if found.outcome == "complete":
         yield TlaConclusion(Result(Verdict.HOLDS))
     elif not is_large or model.safety_properties or model.check_deadlock:
-        yield _open(opened, safety).search(choose_options(1), end)
+        yield (searched := _open(opened, safety).search(choose_options(1), end))
+        if searched.result.stopped_by is None and not model.temporal_properties:
+            return
     if model.temporal_properties:
         lasso = _open(opened, model).find_lasso(choose_options(LASSO_FACTOR), end)
         yield from filter(None, [lasso])

@@ -276,6 +276,8 @@ class Assume(Node):
     """The parameter, if the prover has added this to keep it at its default."""
     fixes_size: bool = False
     """Whether the prover has added this to prove one instance."""
+    natural_of: str = ""
+    """The parameter, if the prover has added this because its value is not negative."""
 
 
 @dataclass(frozen=True)

@@ -295,7 +295,9 @@ class Encoding:
         """
         ranges = (self.theory.at_most(low, high) for low, high in ordered_pairs(self.model))
         yield from (inequality.pos for inequality in ranges if not is_true(inequality))
-        yield from self.encode_assumptions(self.model.assumes)
+        # Without integers, a parameter is only the end of a range.
+        assumes = (x for x in self.model.assumes if self.numbers or not x.natural_of)
+        yield from self.encode_assumptions(assumes)
 
     def encode_assumptions(self, assumptions: Iterable[Assume]) -> Iterator[Any]:
         for assumption in assumptions:
@@ -489,8 +491,10 @@ class Encoding:
         if self.model.sorts:
             lines.append(f"any size of {', '.join(self.model.sorts)} (at least 1)")
         free_params = [name for name in self.model.params if name not in self.theory.params]
-        if free_params:
-            lines.append(f"any {', '.join(free_params)}")
+        naturals = {x.natural_of for x in self.model.assumes}
+        for kind, is_natural in ("any", False), ("any natural number for", True):
+            if listed := [name for name in free_params if (name in naturals) == is_natural]:
+                lines.append(f"{kind} {', '.join(listed)}")
         if self.theory.ordered:
             lines.append(f"{', '.join(map(names.shown, self.theory.ordered))} {ANY_ORDER}")
         if self.numbers:

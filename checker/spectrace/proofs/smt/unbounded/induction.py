@@ -142,6 +142,13 @@ class Unbounded(Encoding):
             query, REPLAY_TIMEOUT, partial(self._try_quickly, timeout=QUICK_TIMEOUT)
         )
 
+    def ask_with_defaults(self, query: Query) -> Answered:
+        """Like `ask_quickly`, and gives the solver's own settings a try at each open case."""
+        answer = self._answer(query, REPLAY_TIMEOUT, self._try_with_defaults)
+        if answer.status == "unknown" and query.kind in FOR_SECOND and self.second:
+            return self.second.ask_with_defaults(query)
+        return answer
+
     @property
     def second(self) -> Unbounded | None:
         """The encoding with integers and functions, if this one has orders and relations.
@@ -261,6 +268,13 @@ class Unbounded(Encoding):
         may_lack_axioms = answer == z3.sat and query.kind != p.POSSIBLE and self.last_axioms
         return "unknown" if may_lack_axioms else status_of(answer)
 
+    def _try_with_defaults(self, case: Case, timeout: float = FIRST_TIMEOUT) -> str:
+        status = self._try_quickly(case, timeout)
+        if status != "unknown" or case.query.kind in OPTIONAL:
+            return status
+        attempts = self.hints.default_attempts(case.query)
+        return "proved" if self._try_matching(case, attempts, timeout) else status
+
     def _follows(self, case: list[Formula], needed: Needed, timeout: float) -> bool:
         """Is the case unsatisfiable with only the needed lemmas? False if that leaves none out."""
         fewer = self._without_other_lemmas(case, needed)
@@ -275,7 +289,7 @@ class Unbounded(Encoding):
         """Makes all attempts at a case, and returns its status."""
         query = case.query
         first_timeout = min(FIRST_TIMEOUT, timeout or FIRST_TIMEOUT)
-        status = self._try_quickly(case, first_timeout)
+        status = self._try_with_defaults(case, first_timeout)
         if status == "proved" or (self.is_large and query.kind in OPTIONAL):
             return status
         # A model may have a message whose fields do not fit their types, which an axiom of

@@ -222,6 +222,10 @@ def _with_numbered_variables(clause: Clause) -> Any:
 
 def _solver(formulas: list[Any], effort: Effort, context: Any = None) -> z3.Solver:
     """Returns a solver that instantiates quantifiers only at their triggers, within the effort."""
+    if effort.uses_models:
+        solver = z3.Solver(ctx=context)
+        assume(solver, formulas)
+        return solver
     # A simple solver may keep the depth with which it was created, which is 10.
     solver = z3.Tactic("smt", context).solver() if effort.is_strict else z3.SimpleSolver(context)
     solver.set("auto_config", False, "mbqi", False, "rlimit", effort.steps)

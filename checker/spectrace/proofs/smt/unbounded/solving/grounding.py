@@ -48,7 +48,8 @@ from z3 import z3core
 from spectrace.core.interface.runtime import cap_timeout
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, either, negation, term
 from spectrace.proofs.smt.direct import CONTEXT, TRUE_ADDRESS, assume
-from spectrace.proofs.smt.timeouts import check, count_resources, read_resources
+from spectrace.proofs.smt.interrupts import read_resources
+from spectrace.proofs.smt.timeouts import check, count_resources
 from spectrace.proofs.smt.unbounded.solving.normal_form import (
     Junction,
     NotRelational,

@@ -41,6 +41,7 @@ class Effort(NamedTuple):
     is_costly: bool = False  # whether it has the axioms about three sets, and about products
     is_strict: bool = False  # whether Z3 must observe the depth; see matching.py
     marks_numbers: bool = False  # whether the integer constants are tried as numbered nodes
+    uses_models: bool = False  # whether Z3 has its defaults, and so finds instances in models too
 
 
 QUICK = Effort(3, 30_000, sums=0)
@@ -57,7 +58,11 @@ THOROUGH = Effort(8, 3_000_000, marks_all=True, fills_wildcards=True, sums=SINGL
 STRICT = tuple(
     Effort(depth, 600_000, fills_wildcards=True, sums=SINGLE, is_strict=True) for depth in (3, 4, 6)
 )
-EFFORTS = (QUICK, SHALLOW, BROAD, *DEEP, WHOLE, ORDERED, LONG, COSTLY, THOROUGH, *STRICT, NUMBERED)
+DEFAULTS = Effort(10, 3_000_000, uses_models=True)
+EFFORTS = (
+    *(QUICK, SHALLOW, BROAD, *DEEP, WHOLE, ORDERED, LONG, COSTLY, THOROUGH),
+    *(*STRICT, NUMBERED, DEFAULTS),
+)
 
 
 class Attempt(NamedTuple):
@@ -122,6 +127,10 @@ class Hints:
             shallow = self._attempt(query, SHALLOW, self.lemmas)
             return [alone, shallow, self._attempt(query, WHOLE, self.names)]
         return [alone, *(self._attempt(query, e, hint) for e in (SHALLOW, *DEEP) for hint in hints)]
+
+    def default_attempts(self, query: Query) -> list[Attempt]:
+        """Returns attempts with the solver's own settings, whose success varies with the seed."""
+        return [self._attempt(query, DEFAULTS, self.names)._replace(seed=x) for x in (0, 1)]
 
     def last_attempts(self, query: Query) -> list[Attempt]:
         """Returns the attempts with the shorter hypotheses, and then the costly ones with all."""

@@ -50,6 +50,19 @@ def assume_default_thresholds(instance: Instance) -> Instance:
     return replace(instance, model=replace(model, assumes=(*model.assumes, *assumptions)))
 
 
+def assume_naturals(instance: Instance) -> Instance:
+    """Returns the instance with the assumption that its natural parameters stay natural."""
+    model = instance.model
+    assumes = list(model.assumes)
+    for name, param in model.params.items():
+        is_open = isinstance(param.type, types.Int) and not isinstance(param.type.lo, int)
+        if is_open and instance.sizes[name] >= 0:
+            zero = ir.Const(types.INT, 0)
+            expr = ir.Apply(types.BOOL, "ge", (ir.Param(param.type, name), zero))
+            assumes.append(Assume(expr, f"{name} >= 0", natural_of=name, span=param.span))
+    return replace(instance, model=replace(model, assumes=tuple(assumes)))
+
+
 def assume_sizes(instance: Instance, names: Iterable[str]) -> Instance:
     """Returns the instance with the assumptions that these sorts and numbers keep their sizes."""
     model = instance.model

@@ -134,7 +134,7 @@ class Theory(Parameters):
         """What a proof assumes about the sizes, as lines of the report."""
         return [
             *self.byzantine.assumptions(),
-            *(f"assuming {assumption.text}" for assumption in self.model.assumes),
+            *(f"assuming {x.text}" for x in self.model.assumes if not x.natural_of),
             *(f"assuming {text}" for text in dict.fromkeys(list_implicit_assumptions(self))),
             *self.quorums.assumptions(),
         ]

@@ -1,0 +1,98 @@
+"""Decides which searches and proofs `prove` runs, and which of their results it reports.
+
+The plain command searches the first states of the instance for a flaw, then tries a proof for any
+size, and falls back on a proof of the instance. A spec without lemmas gets a search for them in
+both proofs. Flags select one of the proofs.
+
+Invariant: the fallback never hides a counterexample to a claim of the spec.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import NamedTuple, Protocol
+
+from spectrace.core.interface.errors import BindError, Exit, UnsupportedError
+from spectrace.proofs import shares
+from spectrace.proofs.options import ProveArguments
+from spectrace.proofs.result import ProofOutcome
+from spectrace.proofs.smt.work import WorkAccount
+
+# The work of a search for lemmas that no flag has asked for, in the units of smt/work.py.
+ANY_SIZE_WORK = 35_000_000
+INSTANCE_WORK = 6_000_000
+REFUSAL = "this cannot be proved for any size: "
+
+
+class Searched[R](NamedTuple):
+    """The result of a brief search of the instance."""
+
+    failure: R | None = None
+    is_exhaustive: bool = False
+
+
+class Provable[R](Protocol):
+    """A spec in either language."""
+
+    @property
+    def has_lemmas(self) -> bool: ...
+
+    def search(self, options: ProveArguments, compiles: bool) -> Searched[R]:
+        """Searches the first states. compiles: whether machine code goes on after Python."""
+
+    def prove(self, options: ProveArguments) -> R:
+        """Runs and audits one proof, and writes no file."""
+
+
+def prove_best[R: ProofOutcome](spec: Provable[R], options: ProveArguments) -> R:
+    """Runs an induction. Raises the errors of `prove`."""
+    if options.is_plain and not (spec.has_lemmas or options.only or options.find_lemmas):
+        options = replace(options, find_lemmas=True, lemma_work=WorkAccount(ANY_SIZE_WORK))
+    # Written lemmas mostly belong to a correct spec, which would only wait for the compiler.
+    if options.is_plain or options.find_lemmas:
+        searched = spec.search(options, compiles=options.find_lemmas)
+        if searched.failure is not None:
+            return searched.failure
+        options = replace(options, is_explored=searched.is_exhaustive)
+    share = shares.ANY_SIZE.fraction if options.is_plain else 1
+    try:
+        first = spec.prove(
+            replace(options, time_limit=options.time_limit and share * options.time_limit)
+        )
+    except (UnsupportedError, BindError) as refusal:
+        if isinstance(refusal, UnsupportedError) and not (
+            options.find_lemmas or options.is_explored
+        ):
+            if (failure := spec.search(options, compiles=True).failure) is not None:
+                return failure
+        if not options.is_plain:
+            raise
+        return _fall_back(spec, options, refusal.text.removeprefix(REFUSAL))
+    return _choose(spec, options, first) if options.is_plain else first
+
+
+def _choose[R: ProofOutcome](spec: Provable[R], options: ProveArguments, general: R) -> R:
+    """Returns the result for any size, unless that for the instance says more."""
+    general.strict = options.strict
+    if general.exit in (Exit.OK, Exit.BUG, Exit.INTERRUPTED) or general.is_final:
+        return general
+    try:
+        special = _fall_back(spec, options, general.lines()[1])
+    except UnsupportedError, BindError:
+        return general
+    except KeyboardInterrupt:
+        general.mark_interrupted()
+        return general
+    special.strict = options.strict
+    if special.exit == Exit.INTERRUPTED:
+        general.mark_interrupted()
+        return general
+    is_decided = special.exit in (Exit.OK, Exit.BUG) or special.is_final
+    return special if is_decided or general.needs_instance else general
+
+
+def _fall_back[R: ProofOutcome](spec: Provable[R], options: ProveArguments, reason: str) -> R:
+    work = options.lemma_work and WorkAccount(INSTANCE_WORK)
+    result = spec.prove(replace(options, unbounded=False, lemma_work=work))
+    result.not_for_any_size = reason
+    return result
