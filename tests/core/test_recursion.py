@@ -233,7 +233,7 @@ def test_recursion_only_in_a_property(tmp_path) -> None:
     } == {"Few"}
     path.write_text(text.format(6))
     assert (
-        spectrace.prove(path).verdict
+        spectrace.prove(path, unbounded=False).verdict
         == spectrace.prove(path, method="bmc", depth=7).verdict
         == "violated"
     )

@@ -88,7 +88,7 @@ def test_all_engines_decide_after_the_restart(tmp_path: Path) -> None:
         tmp_path, text + "invariant Clean: forall n: Node. work[n] == Log implies not dirty[n]\n"
     )
     assert check_both(file).verdict == "holds"
-    assert spectrace.prove(file).verdict == "holds"
+    assert spectrace.prove(file, unbounded=False).verdict == "holds"
     assert spectrace.prove(file, unbounded=True).verdict == "holds"
 
 

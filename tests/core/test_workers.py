@@ -66,5 +66,8 @@ def test_ctrl_c_ends_the_children():
 @pytest.mark.slow
 def test_no_thread_of_a_proof_prevents_its_workers():
     with patch("os.fork", wraps=os.fork) as fork:
-        assert spectrace.prove("two_phase_commit", jobs=2, max_memory=1 << 32).verdict == "holds"
+        assert (
+            spectrace.prove("two_phase_commit", jobs=2, max_memory=1 << 32, unbounded=False).verdict
+            == "holds"
+        )
     assert fork.called

@@ -42,7 +42,10 @@ def list_missing_faults(result):
 def test_a_duplicate_needs_room(network, room, tmp_path):
     spec = write(tmp_path, MAIL.format(network=network, room=room, fault="duplication"))
     results = [spectrace.check(spec, strict=True, **options) for options in ENGINES]
-    results += [spectrace.prove(spec, strict=True, jobs=1, method=x) for x in ("induction", "bmc")]
+    results += [
+        spectrace.prove(spec, strict=True, jobs=1, method=x, unbounded=False)
+        for x in ("induction", "bmc")
+    ]
     assert {result.verdict for result in results} == {"holds"}
     assert {result.exit for result in results} == {20 if room == 1 else 0}
 

@@ -366,7 +366,7 @@ def test_a_ghost_of_a_lemma_file_hides_no_cut_step(tmp_path):
     path.with_suffix(".lemmas").write_text(
         "single process Node\n    ghost was: Term = 0\n    action Start\n        was := other\n"
     )
-    assert spectrace.prove(path).verdict != "holds"
+    assert spectrace.prove(path, unbounded=False).verdict != "holds"
 
 
 def test_a_new_record_that_does_not_fit_gets_a_hint(tmp_path):

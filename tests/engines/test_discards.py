@@ -117,11 +117,12 @@ def test_walks_and_proofs_find_it_too():
             DOOR
             + LEMMA
             + "lemma Early: phase == 1 implies not sent Knock\n"
-            + "lemma Sent: sent Lock implies came\n"
+            + "lemma Sent: sent Lock implies came\n",
+            unbounded=False,
         ).exit
         == 12
     )
-    assert spectrace.prove(HARMLESS).exit == 0
+    assert spectrace.prove(HARMLESS, unbounded=False).exit == 0
     assert spectrace.prove(DOOR, method="bmc", depth=12).exit == 12
     assert spectrace.simulate(PERMANENT, traces=5).exit == 0
 
@@ -169,4 +170,4 @@ def test_a_stopped_search_gives_no_pass(stop, code, monkeypatch):
 
     monkeypatch.setattr(discards, "find_revived", raise_stop)
     assert spectrace.check(HARMLESS + "# stopped\n").exit == code
-    assert spectrace.prove(HARMLESS + "# stopped\n").exit == code
+    assert spectrace.prove(HARMLESS + "# stopped\n", unbounded=False).exit == code

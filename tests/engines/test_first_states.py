@@ -159,8 +159,8 @@ def test_a_proof_says_that_a_limit_has_ended_its_search_for_a_hang(
         tmp_path,
         "var x: 0..2 = 0\naction Flip\n    x := 1 - x % 2\ninvariant Low: x < 2\nrecoverable Back: x == 0\n",
     )
-    assert spectrace.prove(spec, strict=True, jobs=1).exit == 0
+    assert spectrace.prove(spec, strict=True, jobs=1, unbounded=False).exit == 0
     monkeypatch.setattr(CountedSwarm, "run", stop)
-    stopped = spectrace.prove(spec, strict=True, jobs=1)
+    stopped = spectrace.prove(spec, strict=True, jobs=1, unbounded=False)
     assert stopped.exit == 20 and "a limit ended the search" in " ".join(str(stopped).split())
     assert "not_checked" not in str(stopped)  # that would switch the search off

@@ -82,7 +82,7 @@ def test_a_path_may_begin_with_an_identity_that_no_parameter_has(tmp_path, metho
         tmp_path,
         f"{RELAY}invariant Ends: forall h in reached. h == source or h == sink or source in reached\n",
     )
-    assert spectrace.prove(path, method=method).verdict == "violated"
+    assert spectrace.prove(path, method=method, unbounded=False).verdict == "violated"
 
 
 @pytest.mark.parametrize("symmetry", [False, True])

@@ -203,7 +203,7 @@ def test_a_proof_lists_its_implicit_assumptions(write):
 )
 def test_a_proof_outlasts_a_crash_or_ctrl_c(write, monkeypatch, target, cause, verdict, code, text):
     monkeypatch.setattr(f"spectrace.proofs.{target}", cause)
-    proof = spectrace.prove(write("pair", PAIR + "lemma Same: a == b\n"), jobs=1)
+    proof = spectrace.prove(write("pair", PAIR + "lemma Same: a == b\n"), jobs=1, unbounded=False)
     assert (proof.verdict, proof.exit) == (verdict, code) and text in str(proof)
 
 
@@ -211,7 +211,7 @@ def test_a_proof_outlasts_a_crash_or_ctrl_c(write, monkeypatch, target, cause, v
 def test_ctrl_c_keeps_the_lemmas_found_so_far(write, monkeypatch):
     monkeypatch.setattr("spectrace.proofs.lemmas.find.Finder._prove", interrupt)
     monkeypatch.setattr("spectrace.proofs.lemmas.find.INTERRUPTED_SECONDS", 100)
-    proof = spectrace.prove(write("pair", PAIR), find_lemmas=True, jobs=1)
+    proof = spectrace.prove(write("pair", PAIR), find_lemmas=True, jobs=1, unbounded=False)
     assert proof.exit == 130 and proof.lemma_search.lemmas
 
 

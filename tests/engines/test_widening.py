@@ -280,7 +280,9 @@ def test_a_proof_uses_the_smallest_capacities(claim: str, verdict: str) -> None:
         f"var n: int = 0\naction Up\n    require n <= 200\n    n += 100\ninvariant I: {claim}\n"
         "terminal: true\n"
     )
-    assert spectrace.prove(load_model(Source("open.spec", text))).verdict == verdict
+    assert (
+        spectrace.prove(load_model(Source("open.spec", text)), unbounded=False).verdict == verdict
+    )
 
 
 @pytest.mark.parametrize(
@@ -295,7 +297,12 @@ def test_a_proof_does_not_depend_on_a_capacity(
         f"var q: seq[bool] = []\naction Put\n    require {guard}\n    q += [true]\n"
         f"invariant I: len(q) < {claim}\n"
     )
-    assert spectrace.prove(load_model(Source("open.spec", text)), deadlock=False).verdict == verdict
+    assert (
+        spectrace.prove(
+            load_model(Source("open.spec", text)), deadlock=False, unbounded=False
+        ).verdict
+        == verdict
+    )
 
 
 GROWS = """var n: int = 0

@@ -74,15 +74,17 @@ def test_every_command_sees_a_violation(language, seed, tmp_path):
 def test_an_inductive_invariant_is_proved(seed, tmp_path):
     model = draw_model(seed, "spec")
     try:
-        result = spectrace.prove(model.write(tmp_path))
+        result = spectrace.prove(model.write(tmp_path), unbounded=False)
     except spectrace.UnsupportedError as error:  # a large instance has no bags of collections
         assert "at such sizes it does not take a sum" in str(error)
         model.period = 30
-        result = spectrace.prove(model.write(tmp_path))
+        result = spectrace.prove(model.write(tmp_path), unbounded=False)
     assert result.verdict == "holds"
 
 
 @pytest.mark.slow
 @expect_failure("a large instance has no bags of collections", spectrace.UnsupportedError)
 def test_an_inductive_invariant_about_bags_of_collections_is_proved(tmp_path):
-    assert spectrace.prove(draw_model(8, "spec").write(tmp_path)).verdict == "holds"
+    assert (
+        spectrace.prove(draw_model(8, "spec").write(tmp_path), unbounded=False).verdict == "holds"
+    )

@@ -203,7 +203,7 @@ def test_a_proof_lists_a_deadlock_that_no_lemma_can_exclude(tmp_path):
     path = tmp_path / "votes.spec"
     text = VOTES.replace("Node = 4", "Node = 3").replace(">= 3", ">= 2")
     path.write_text(text.replace("Asked: done implies exists", "Asked: true or exists"))
-    proof = spectrace.prove(path)
+    proof = spectrace.prove(path, unbounded=False)
     assert proof.exit == 0 and "no deadlock" not in str(proof)  # a search has found none
     assert "only `check` covers deadlocks" in str(proof)
 

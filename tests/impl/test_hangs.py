@@ -251,11 +251,11 @@ def test_a_deadlock_of_the_timed_run_fails_it(tmp_path):
 
 def test_a_proof_of_safety_shows_a_hang():
     text = DOOR.format(claims=f"{LIVE}\ninvariant Home: away implies naps")
-    proof = spectrace.prove(text)
+    proof = spectrace.prove(text, unbounded=False)
     assert proof.exit == 13 and proof.data()["hang"]["property"] == "Admits"
     assert "violated: Admits" in str(proof) and "Host crashes" in str(proof)
     declared = text.replace("instance awake:", 'instance awake: not_checked "Admits",')
-    assert spectrace.prove(declared).data()["hang"] is None
+    assert spectrace.prove(declared, unbounded=False).data()["hang"] is None
 
 
 def test_validate_names_the_violated_invariant(tmp_path):

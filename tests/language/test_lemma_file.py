@@ -77,7 +77,7 @@ def test_check_reads_the_lemma_file_only_if_it_is_named(tmp_path):
 
 
 def test_a_false_lemma_is_not_assumed(tmp_path):
-    result = spectrace.prove(write(tmp_path, "lemma Never: false\n"), jobs=1)
+    result = spectrace.prove(write(tmp_path, "lemma Never: false\n"), jobs=1, unbounded=False)
     assert result.verdict == "violated"
 
 

@@ -461,7 +461,7 @@ def test_a_lemma_file_cannot_run_a_block_of_its_spec(tmp_path):
     (tmp_path / "t.spec").write_text(write("take()"))
     (tmp_path / "t.lemmas").write_text("action Step(a: Node)\n    let x = take()\n")
     with pytest.raises(spectrace.SpecErrors, match="has effects"):
-        spectrace.prove(tmp_path / "t.spec")
+        spectrace.prove(tmp_path / "t.spec", unbounded=False)
 
 
 def test_an_explanation_names_the_whole_pattern():

@@ -55,7 +55,7 @@ ENGINES = {
     "compiled Python": check_compiled,
     "machine code": spectrace.check,
     "diagrams": lambda spec: spectrace.check(spec, engine="symbolic"),
-    "solver": lambda spec: spectrace.prove(spec, jobs=1, audit=False),
+    "solver": lambda spec: spectrace.prove(spec, jobs=1, audit=False, unbounded=False),
 }
 
 

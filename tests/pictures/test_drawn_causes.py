@@ -109,7 +109,7 @@ single process Store
 invariant PaidFirst: shipped implies paid
 instance one:
 """
-    page = spectrace.prove(spec).html()
+    page = spectrace.prove(spec, unbounded=False).html()
     words = read_words(page)
     assert '"start":0' in page and "may be unreachable" not in words
     for part in ("first state is unreachable", "hint: a lemma", "* paid"):

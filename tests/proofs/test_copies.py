@@ -258,7 +258,9 @@ def test_a_large_instance_gets_no_lemmas_that_its_next_proof_would_ignore(tmp_pa
     monkeypatch.setattr("spectrace.proofs.api.MAX_TERMS", 1)
     path = tmp_path / "a.spec"
     path.write_text(LAMP)
-    result = spectrace.prove(path, find_lemmas=True, write=True, deadlock=False, jobs=1)
+    result = spectrace.prove(
+        path, find_lemmas=True, write=True, deadlock=False, jobs=1, unbounded=False
+    )
     assert result.lemma_search and not path.with_suffix(".lemmas").exists()
 
 

@@ -174,7 +174,10 @@ def test_a_forged_sender_violates_a_lemma(tmp_path):
 def test_a_lemma_that_is_false_for_both_kinds_of_log_is_violated(tmp_path):
     lemma = "lemma Kept: channel_head_Packer_Depot + len(sent Box) == boxes\n"
     path = write(tmp_path, (RELEASED / "packer.spec").read_text(), lemma)
-    for result in spectrace.prove(path, **OPTIONS), spectrace.check(tmp_path / "a.lemmas"):
+    for result in (
+        spectrace.prove(path, **OPTIONS),
+        spectrace.check(tmp_path / "a.lemmas"),
+    ):
         assert result.verdict == "violated" and "all that was sent" not in str(result)
 
 

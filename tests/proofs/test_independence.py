@@ -28,16 +28,19 @@ invariant Few: left <= 4
 def test_a_result_that_outgrows_the_trial_search_is_no_error(monkeypatch, rounds, verdict):
     monkeypatch.setattr(trial_sizes, "SIZING_LIMITS", spectrace.Limits(max_states=1))
     monkeypatch.setattr(api, "MAX_WIDENINGS", rounds)
-    proof = spectrace.prove(RETRIES)
+    proof = spectrace.prove(RETRIES, unbounded=False)
     assert proof.verdict == verdict and f"\n{verdict}: " in str(proof)
 
 
 @pytest.mark.verdict
 def test_a_deadlock_that_the_audit_meets_is_reported():
-    for proof in spectrace.prove(STOCK), spectrace.prove(STOCK, method="bmc", depth=6):
+    for proof in (
+        spectrace.prove(STOCK, unbounded=False),
+        spectrace.prove(STOCK, method="bmc", depth=6),
+    ):
         assert (proof.exit, len(proof.data()["trace"])) == (11, 5)
         assert "deadlock: no action" in str(proof)
-    assert spectrace.prove(STOCK, deadlock=False).verdict == "holds"
+    assert spectrace.prove(STOCK, deadlock=False, unbounded=False).verdict == "holds"
     assert spectrace.prove(STOCK, unbounded=True).exit == 11
 
 

@@ -80,11 +80,14 @@ def test_a_bounded_check_claims_only_what_it_has_searched(bound, extra, expected
 @pytest.mark.slow
 def test_induction_uses_the_sizes_and_lists_deadlocks():
     claim = "invariant Few: forall a, b, c: Truck. load[a] <= 4000000 and (a == b or b == c or a == c)\n"
-    result = spectrace.prove(load(DEPOT + claim), jobs=1)
+    result = spectrace.prove(load(DEPOT + claim), jobs=1, unbounded=False)
     assert result.provisional == "holds" and not result.data()["unbounded"]
     assert "deadlock" in [entry.subject for entry in result.not_checked]
     for sizes in ({"room": 4000001}, {"Truck": 3}):
-        assert spectrace.prove(load(DEPOT + claim), sizes=sizes, jobs=1).verdict == "violated"
+        assert (
+            spectrace.prove(load(DEPOT + claim), sizes=sizes, jobs=1, unbounded=False).verdict
+            == "violated"
+        )
 
 
 @pytest.mark.slow
@@ -147,7 +150,10 @@ Tagged == \A m \in box : VariantTag(m) = "Order" \/ VariantGetOrElse("Bill", m, 
 
 @pytest.mark.slow
 def test_each_variant_has_its_own_content(tmp_path):
-    assert spectrace.prove(write_module(tmp_path, POST, "Ordered"), jobs=1).verdict == "holds"
+    assert (
+        spectrace.prove(write_module(tmp_path, POST, "Ordered"), jobs=1, unbounded=False).verdict
+        == "holds"
+    )
     result = spectrace.prove(write_module(tmp_path, POST, "Tagged"), method="bmc")
     assert (result.verdict, len(result.trace)) == ("violated", 2)
 
@@ -176,19 +182,21 @@ def short_search(monkeypatch):
 
 @pytest.mark.slow
 def test_a_missing_lemma_is_shown_and_found(short_search):
-    result = spectrace.prove(load(QUOTES), jobs=1)
+    result = spectrace.prove(load(QUOTES), jobs=1, unbounded=False)
     assert result.verdict == "not_inductive" and not result.internal_errors
     (price,) = result.proof.cti.trace.initial["offers"]
     assert 700000 < price <= 900000
     assert "--find-lemmas" in str(result)
-    result = spectrace.prove(load(QUOTES), jobs=1, find_lemmas=True)
+    result = spectrace.prove(load(QUOTES), jobs=1, find_lemmas=True, unbounded=False)
     assert result.provisional == "holds" and result.lemma_search.lemmas
     assert not result.data()["unbounded"]
 
 
 @pytest.mark.slow
 def test_a_violation_at_the_sizes_of_the_lemma_search_is_no_counterexample(short_search):
-    result = spectrace.prove(load(QUOTES + "invariant Large: most > 9\n"), jobs=1, find_lemmas=True)
+    result = spectrace.prove(
+        load(QUOTES + "invariant Large: most > 9\n"), jobs=1, find_lemmas=True, unbounded=False
+    )
     assert result.verdict == "not_inductive"
     assert "a property is violated at" in str(result)
 
@@ -196,7 +204,7 @@ def test_a_violation_at_the_sizes_of_the_lemma_search_is_no_counterexample(short
 @pytest.mark.slow
 def test_a_counterexample_to_induction_is_replayed_in_tla(tmp_path, short_search):
     text = METER.replace("AMOUNTS", "1..900000").replace("# 1000001", ">= 0")
-    result = spectrace.prove(write_module(tmp_path, text, "Cheap"), jobs=1)
+    result = spectrace.prove(write_module(tmp_path, text, "Cheap"), jobs=1, unbounded=False)
     assert result.verdict == "not_inductive" and "Bill" in str(result)
 
 
@@ -206,7 +214,7 @@ def test_the_number_of_terms_decides_whether_deadlock_is_checked(monkeypatch, te
     monkeypatch.setattr(api, "MAX_TERMS", terms)
     monkeypatch.setattr(api, "count_terms", lambda _: terms + 1)
     model = load(DEPOT + "invariant Fits: forall t: Truck. load[t] <= room\n")
-    result = spectrace.prove(model, sizes={"room": 3}, jobs=1, audit=False)
+    result = spectrace.prove(model, sizes={"room": 3}, jobs=1, audit=False, unbounded=False)
     assert (result.provisional, result.data()["deadlock_checked"]) == ("holds", is_checked)
 
 
@@ -229,7 +237,7 @@ instance five: guards = 5
 @pytest.mark.long(reason="the search for any size has to fail first")
 def test_lemmas_that_hold_only_at_the_given_sizes_are_found(monkeypatch, short_search):
     monkeypatch.setattr(api, "MAX_TERMS", 1)
-    result = spectrace.prove(load(ALARM), jobs=1, find_lemmas=True, audit=False)
+    result = spectrace.prove(load(ALARM), jobs=1, find_lemmas=True, audit=False, unbounded=False)
     assert result.verdict == "holds"
 
 
@@ -297,4 +305,4 @@ def test_random_specs_agree_with_the_search(chunk):
 @pytest.mark.parametrize("jobs", [1, 2])
 @pytest.mark.parametrize("name", ["raft", "multi_paxos"])
 def test_fixed_sizes_do_not_spoil_a_proof_for_any_size(name, jobs):
-    assert spectrace.prove(name, jobs=jobs).verdict == "holds"
+    assert spectrace.prove(name, jobs=jobs, unbounded=False).verdict == "holds"

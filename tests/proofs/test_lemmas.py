@@ -279,7 +279,7 @@ invariant Quiet: not rung
 def test_the_counterexample_of_a_failed_search_satisfies_its_lemmas(tmp_path: Path) -> None:
     path = tmp_path / "leak.spec"
     path.write_text(LEAK)
-    failed = spectrace.prove(path, find_lemmas=True, jobs=1)
+    failed = spectrace.prove(path, find_lemmas=True, jobs=1, unbounded=False)
     assert failed.data()["partial_lemmas"] == ["lemma Found1: not leaked"]
     assert failed.trace.initial["armed"] and not failed.trace.initial["leaked"]
 
@@ -343,7 +343,7 @@ def test_lemmas_are_kept_if_the_small_instances_are_too_slow(tmp_path: Path, mon
     )
     path = tmp_path / "leak.spec"
     path.write_text(LEAK)
-    spectrace.prove(path, find_lemmas=True, write=True, jobs=1)
+    spectrace.prove(path, find_lemmas=True, write=True, jobs=1, unbounded=False)
     assert ": not leaked" in path.read_text()
     assert spectrace.check(path, engine="python").verdict == "holds"
 
@@ -358,11 +358,11 @@ def test_lemmas_are_written_in_the_style_of_the_file(
     path = tmp_path / "handlers.spec"
     before = HANDLERS.strip().replace("\n", newline).encode(encoding)
     path.write_bytes(before)
-    result = spectrace.prove(path, find_lemmas=True, write=True, jobs=1)
+    result = spectrace.prove(path, find_lemmas=True, write=True, jobs=1, unbounded=False)
     assert result.data()["written_to"].endswith("handlers.spec")
     text = path.read_bytes().decode(encoding)
     assert path.read_bytes().startswith(before) and text.count("\n") == text.count(newline)
-    assert spectrace.prove(path, jobs=1).verdict == "holds"
+    assert spectrace.prove(path, jobs=1, unbounded=False).verdict == "holds"
 
 
 @pytest.mark.slow
@@ -370,16 +370,16 @@ def test_lemmas_go_to_the_lemma_file_if_there_is_one(tmp_path: Path) -> None:
     path = tmp_path / "handlers.spec"
     path.write_text(HANDLERS)
     path.with_suffix(".lemmas").write_text("")
-    spectrace.prove(path, find_lemmas=True, write=True, jobs=1)
+    spectrace.prove(path, find_lemmas=True, write=True, jobs=1, unbounded=False)
     assert path.read_text() == HANDLERS
-    assert spectrace.prove(path, jobs=1).verdict == "holds"
+    assert spectrace.prove(path, jobs=1, unbounded=False).verdict == "holds"
 
 
 def test_write_needs_a_search_and_a_file_of_the_user() -> None:
     with pytest.raises(spectrace.UsageError, match="with --find-lemmas"):
-        spectrace.prove("two_phase_commit", write=True)
+        spectrace.prove("two_phase_commit", write=True, unbounded=False)
     with pytest.raises(spectrace.UsageError, match="shipped"):
-        spectrace.prove("two_phase_commit", find_lemmas=True, write=True)
+        spectrace.prove("two_phase_commit", find_lemmas=True, write=True, unbounded=False)
 
 
 BENCHMARKS = Path(__file__).parents[2] / "benchmarks" / "lemmas"
@@ -462,7 +462,9 @@ def test_progress_names_the_open_claim_and_counts_the_lemmas(tmp_path, monkeypat
     monkeypatch.setattr("spectrace.proofs.lemmas.status.REPORT_SECONDS", 0)
     (tmp_path / "lock.spec").write_text(LOCK)
     news = []
-    spectrace.prove(tmp_path / "lock.spec", find_lemmas=True, jobs=1, progress=news.append)
+    spectrace.prove(
+        tmp_path / "lock.spec", find_lemmas=True, jobs=1, progress=news.append, unbounded=False
+    )
     assert any("1 lemma so far; still open: Mutex" in x.note for x in news)
 
 
@@ -485,7 +487,9 @@ def test_ctrl_c_stores_the_lemmas_of_a_finished_claim(tmp_path, monkeypatch):
     monkeypatch.setattr("spectrace.proofs.lemmas.find.INTERRUPTED_SECONDS", 600)
     path = tmp_path / "half.spec"
     path.write_text(HALF)
-    result = spectrace.prove(path, find_lemmas=True, write=True, jobs=1, progress=interrupt)
+    result = spectrace.prove(
+        path, find_lemmas=True, write=True, jobs=1, progress=interrupt, unbounded=False
+    )
     assert result.exit == 130 and "n in done implies n in told" in path.read_text()
 
 
@@ -514,7 +518,7 @@ def test_a_definition_is_all_that_the_search_needs(tmp_path, in_lemma_file):
     path.write_text(POWERS)
     with (path.with_suffix(".lemmas") if in_lemma_file else path).open("a") as file:
         file.write("def is_power = a in {1, 4, 16, 23, 10, 40, 37, 25, 18, 31}\n")
-    result = spectrace.prove(path, find_lemmas=True, jobs=1, audit=False)
+    result = spectrace.prove(path, find_lemmas=True, jobs=1, audit=False, unbounded=False)
     assert result.data()["found_lemmas"] == ["lemma Found1: is_power"]
 
 

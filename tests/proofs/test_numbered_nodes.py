@@ -173,5 +173,7 @@ action Announce
     is_announced := true
 invariant Backed: is_announced implies votes != {}
 """
-    result = spectrace.prove(load_model(Source("jury.spec", text)), find_lemmas=True, jobs=1)
+    result = spectrace.prove(
+        load_model(Source("jury.spec", text)), find_lemmas=True, jobs=1, unbounded=False
+    )
     assert result.verdict == "holds"

@@ -285,7 +285,7 @@ action Step
         last := i
 invariant Last: last == 11
 """
-    assert spectrace.prove(text, jobs=1, audit=False).verdict == "holds"
+    assert spectrace.prove(text, jobs=1, audit=False, unbounded=False).verdict == "holds"
 
 
 JUMPS = """var s: set[0..2] in subsets(0..2)

@@ -40,7 +40,7 @@ def write_beacons(folder, rest, network="set"):
 @pytest.mark.parametrize("count", COUNTS)
 def test_a_lemma_file_cannot_change_a_count(tmp_path, count):
     with pytest.raises(SpecErrors, match="cannot ask who sent `Light`"):
-        spectrace.prove(write_beacons(tmp_path, count))
+        spectrace.prove(write_beacons(tmp_path, count), unbounded=False)
 
 
 @pytest.mark.parametrize(
@@ -55,23 +55,26 @@ def test_senders_are_allowed_where_they_change_nothing(tmp_path, rest, network):
 @pytest.mark.slow
 @pytest.mark.parametrize("count", COUNTS[2:])
 def test_a_violation_is_replayed_without_the_lemma_file(tmp_path, count, monkeypatch):
-    assert spectrace.prove(write_beacons(tmp_path, count, "bag")).verdict == "violated"
+    assert (
+        spectrace.prove(write_beacons(tmp_path, count, "bag"), unbounded=False).verdict
+        == "violated"
+    )
     guard = "spectrace.core.spec.language.composition.lemma_file.check_messages"
     monkeypatch.setattr(guard, lambda *_: None)
     with pytest.raises(AuditError, match="without the lemma file"):
-        spectrace.prove(write_beacons(tmp_path, count + "  # unguarded"))
+        spectrace.prove(write_beacons(tmp_path, count + "  # unguarded"), unbounded=False)
 
 
 @pytest.mark.slow
 def test_a_network_that_only_the_lemma_file_fills_is_no_spec_fault(tmp_path):
     with pytest.raises(UnsupportedError, match="only because the lemma file"):
-        spectrace.prove(write_beacons(tmp_path, "", "set capacity 1"))
+        spectrace.prove(write_beacons(tmp_path, "", "set capacity 1"), unbounded=False)
 
 
 def test_senders_are_refused_if_they_leave_less_room_for_forgeries(tmp_path):
     path = write_beacons(tmp_path, "", "set capacity 1")
     with pytest.raises(spectrace.UsageError, match="fewer forged messages"):
-        spectrace.prove(path, faults="byzantine(Tower) <= 1")
+        spectrace.prove(path, faults="byzantine(Tower) <= 1", unbounded=False)
 
 
 BALLOT = """protocol ballot

@@ -251,11 +251,11 @@ def test_deadlocks_are_audited_if_they_are_claimed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     path = write(tmp_path, COUNTS.replace("x < 4", "x < 10"))
-    assert spectrace.prove(path, deadlock=False).audit.complete
+    assert spectrace.prove(path, deadlock=False, unbounded=False).audit.complete
     assert spectrace.prove(path, unbounded=True).audit.complete
     monkeypatch.setattr(Template, "stuck", False)
     with pytest.raises(AuditError, match="deadlock"):
-        spectrace.prove(path)
+        spectrace.prove(path, unbounded=False)
 
 
 def test_the_audit_for_any_size_takes_the_smallest_sizes_that_are_allowed(tmp_path: Path) -> None:
@@ -301,7 +301,9 @@ def test_the_audit_ignores_what_a_proof_does_not_claim(case: str, tmp_path: Path
 @pytest.mark.slow(drafts=True)
 def test_the_audit_is_reproducible_and_follows_its_budget() -> None:
     def audit(budget: Any) -> Any:
-        return spectrace.prove("two_phase_commit", jobs=1, audit=budget).data()["audit"]
+        return spectrace.prove("two_phase_commit", jobs=1, audit=budget, unbounded=False).data()[
+            "audit"
+        ]
 
     short = audit("10ms")
     assert short == audit(0.01) and short["walks"] and not short["complete"]

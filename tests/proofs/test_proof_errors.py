@@ -298,5 +298,5 @@ def test_a_recursion_without_end_refutes_the_induction(tmp_path):
         "def top(i: 0..1): 0..1 = i if up[i] == none else top(the(up[i]))\n"
         "action Join\n    require top(0) != top(1)\n    up[top(0)] := top(1)\nterminal: true\n"
     )
-    result = spectrace.prove(spec)
+    result = spectrace.prove(spec, unbounded=False)
     assert result.exit == 15 and "calls itself without" in str(result)

@@ -105,17 +105,17 @@ def test_the_time_limit_ends_the_wait_for_another_proof() -> None:
         started.wait()
         try:
             with pytest.raises(TimeLimitExceeded):
-                spectrace.prove("two_phase_commit", time_limit=0.05)
+                spectrace.prove("two_phase_commit", time_limit=0.05, unbounded=False)
         finally:
             finish.set()
-    assert spectrace.prove("two_phase_commit", jobs=1).verdict == "holds"
+    assert spectrace.prove("two_phase_commit", jobs=1, unbounded=False).verdict == "holds"
 
 
 @pytest.mark.verdict
 def test_two_threads_get_their_own_verdicts() -> None:
     def prove(limit):
         text = f"var n: 0..3 = 0\naction Turn\n    n := (n + 1) % 3\ninvariant Low: n < {limit}\n"
-        return spectrace.prove(f"protocol dial\n{text}", jobs=1).verdict
+        return spectrace.prove(f"protocol dial\n{text}", jobs=1, unbounded=False).verdict
 
     with ThreadPoolExecutor(2) as pool:
         assert list(pool.map(prove, (2, 3))) == ["violated", "holds"]

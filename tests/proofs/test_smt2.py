@@ -119,7 +119,7 @@ def test_cvc5_parses_every_construct(unbounded, no_answers) -> None:
 def test_a_query_that_cvc5_cannot_parse_is_a_bug(monkeypatch) -> None:
     monkeypatch.setattr(smt2, "_format_formulas", lambda _: smt2.FormulaText([], "(assert and)"))
     with pytest.raises(AuditError, match="bug in spectrace, as cvc5 cannot parse"):
-        prove("mutex", cvc5=True)
+        prove("mutex", cvc5=True, unbounded=False)
 
 
 @pytest.mark.parametrize("unbounded", [False, True])

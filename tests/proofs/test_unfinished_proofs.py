@@ -57,7 +57,7 @@ terminal: true
 @pytest.mark.parametrize(("lemma", "violated"), [("b implies a", None), ("not b", "Guess")])
 def test_only_a_false_lemma_ends_a_large_proof_before_it_begins(lemma, violated, monkeypatch):
     monkeypatch.setattr(false_lemmas, "MANY_QUERIES", 0)
-    result = spectrace.prove(f"{PAIRS}lemma Guess: {lemma}\n", jobs=1, audit=False)
+    result = spectrace.prove(f"{PAIRS}lemma Guess: {lemma}\n", jobs=1, audit=False, unbounded=False)
     assert result.exit == (12 if violated else 0) and result.data()["property"] == violated
     assert bool(result.proof.answered) == (not violated)
     assert not (result.is_general or result.lemma_search)
@@ -255,5 +255,5 @@ def test_a_stopped_search_writes_the_lemmas_that_it_has_finished(
 
     monkeypatch.setattr(rounds.LemmaSearch, "_try_proof", stop_search)
     path = write(tmp_path, PAIRS)
-    spectrace.prove(path, find_lemmas=True, write=True, jobs=1, audit=False)
-    assert spectrace.prove(path, jobs=1, audit=False).verdict == "holds"
+    spectrace.prove(path, find_lemmas=True, write=True, jobs=1, audit=False, unbounded=False)
+    assert spectrace.prove(path, jobs=1, audit=False, unbounded=False).verdict == "holds"

@@ -29,7 +29,7 @@ def brief_searches(tmp_path, monkeypatch):
 
 
 def prove(spec, **options):
-    return spectrace.prove(spec, **{"jobs": 1, "audit": 0.002} | options)
+    return spectrace.prove(spec, **{"unbounded": False, "jobs": 1, "audit": 0.002} | options)
 
 
 def fail_with(error):

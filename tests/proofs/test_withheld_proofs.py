@@ -21,7 +21,7 @@ def no_walks(monkeypatch):
 
 
 def prove(text, **options):
-    return spectrace.prove(text, **{"jobs": 1, "audit": False} | options)
+    return spectrace.prove(text, **{"unbounded": False, "jobs": 1, "audit": False} | options)
 
 
 ECHO = """message Ping

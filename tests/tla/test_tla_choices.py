@@ -44,7 +44,9 @@ def test_tlc_warns_of_a_choice(tmp_path):
 
 @pytest.mark.slow
 def test_a_proof_lists_a_choice(tmp_path):
-    result = spectrace.prove(write(tmp_path, r"IF n \in Gen(2) THEN 5 ELSE 1", r"n \in 0..3"))
+    result = spectrace.prove(
+        write(tmp_path, r"IF n \in Gen(2) THEN 5 ELSE 1", r"n \in 0..3"), unbounded=False
+    )
     assert "Gen" in [entry.subject for entry in result.not_checked if not entry.is_excused]
 
 

@@ -27,7 +27,6 @@ from typing import TYPE_CHECKING, Literal, Unpack
 
 from spectrace.core.interface.errors import (
     AuditError,
-    BindError,
     StopCause,
     UnsupportedError,
     UsageError,
@@ -37,9 +36,7 @@ from spectrace.core.interface.errors import (
 from spectrace.core.interface.loading import (
     LoadOptions,
     TlaKeywords,
-    bind,
     find_tla_options,
-    model_of,
 )
 from spectrace.core.interface.reports import NO_DEADLOCK, describe_needed_sizes
 from spectrace.core.interface.runtime import (
@@ -64,7 +61,7 @@ from spectrace.core.interface.search import (
     explore_with_widening,
     ignore_forgeries,
 )
-from spectrace.core.interface.spec import Instance, Model, NetworkKind, SpecReport, types
+from spectrace.core.interface.spec import Instance, Model, NetworkKind, SpecReport
 from spectrace.proofs.confirmation import require_cvc5
 from spectrace.proofs.lemmas.status import Status
 from spectrace.proofs.options import (
@@ -75,6 +72,7 @@ from spectrace.proofs.options import (
     validate_claims,
     validate_options,
 )
+from spectrace.proofs.request import bind_instance, settings_of
 from spectrace.proofs.result import Bounded, Inductive
 from spectrace.proofs.smt.interrupts import interrupting_solvers
 from spectrace.proofs.smt.lock import using_z3
@@ -95,8 +93,6 @@ if TYPE_CHECKING:
     from spectrace.proofs.proof import Proof, Settings
     from spectrace.proofs.tla.result import TlaProof
 
-# With --unbounded: tried in turn for sorts and parameters that have no value.
-FALLBACK_SIZES = (2, 1, 3, 0)
 # With more terms than this, both by an estimate from the properties and when they are built, the
 # Boolean encoding is slower than that for any size.
 MAX_WIDENINGS = 6  # for the values that a recursion or a fold computes
@@ -265,35 +261,6 @@ def _limit_memory(max_memory: int | None) -> Iterator[None]:
         yield
 
 
-def settings_of(options: ProveArguments) -> Settings:
-    """The part of the options that a proof by induction needs."""
-    from spectrace.proofs.proof import Settings
-
-    return Settings(
-        k=options.k if options.method == "k-induction" else 1,
-        jobs=options.jobs,
-        timeout=options.timeout,
-        deadlock=options.deadlock and not options.unbounded,
-        max_states=options.max_states,
-        end=options.end,
-        memory=options.max_memory,
-        finds_dead_actions=options.finds_dead_actions,
-        is_translated=not options.finds_dead_actions,
-        uses_cache=True,
-        narrow=_narrow_capacities,
-        only=options.only,
-        is_explored=options.is_explored,
-        lemma_work=options.lemma_work,
-    )
-
-
-def _narrow_capacities(instance: Instance) -> Instance:
-    """The instance with the capacities that the search for lemmas would give it."""
-    from spectrace.proofs.lemmas.sizes import SizeChooser
-
-    return SizeChooser(instance).narrow(instance)
-
-
 # The instance
 
 
@@ -313,30 +280,6 @@ def instance_of(options: ProveArguments) -> Instance:
 
         with reporting_refusals(instance):
             return choose_logs(instance, settings_of(options))
-
-
-def bind_instance(options: ProveArguments) -> Instance:
-    """Binds the instance. With --unbounded and a spec without instances, any valid sizes do."""
-    model = model_of(options.spec)
-    # The instance that --faults adds has no location in the source.
-    declares_instances = any(decl.span for decl in model.instances.values())
-    if not options.unbounded or declares_instances:
-        return bind(model, options.instance, options.sizes)
-    numbers = [
-        name
-        for name, param in model.params.items()
-        if isinstance(param.type, types.Int) and param.default is None
-    ]
-    missing = [name for name in (*model.sorts, *numbers) if name not in options.sizes]
-
-    def bind_at(size: int) -> Instance:
-        return bind(model, options.instance, {**options.sizes, **dict.fromkeys(missing, size)})
-
-    if missing:
-        for size in FALLBACK_SIZES[:-1]:
-            with suppress(BindError):
-                return bind_at(size)
-    return bind_at(FALLBACK_SIZES[-1])
 
 
 # The methods

@@ -14,9 +14,10 @@ from spectrace.core.interface.commands import Size
 from spectrace.core.interface.loading import TlaOptions
 from spectrace.core.interface.runtime import enforce_deadline, limit_loading
 from spectrace.core.interface.spec import Model
-from spectrace.proofs.api import instance_of, prove_and_audit, reporting_refusals, settings_of
+from spectrace.proofs.api import instance_of, prove_and_audit, reporting_refusals
 from spectrace.proofs.loading import load_for_proof
 from spectrace.proofs.options import ProveArguments
+from spectrace.proofs.request import settings_of
 from spectrace.proofs.smt.interrupts import interrupting_solvers
 from spectrace.proofs.smt.lock import using_z3
 

@@ -9,7 +9,6 @@ from spectrace.core.interface.loading import bind, model_of, with_faults
 from spectrace.core.interface.runtime import limit_loading
 from spectrace.core.interface.search import Verdict
 from spectrace.core.interface.spec import ir
-from spectrace.proofs.api import bind_instance, settings_of
 from spectrace.proofs.first_states import search_briefly
 from spectrace.proofs.induction import encoding_in_time
 from spectrace.proofs.lemmas import saving
@@ -17,6 +16,7 @@ from spectrace.proofs.lemmas.result import VIOLATED, FoundLemmas
 from spectrace.proofs.loading import load_for_proof, load_without_lemmas, refuse_changed_forgery
 from spectrace.proofs.options import ProveArguments, validate_claims
 from spectrace.proofs.proof import make_unencoded_proof
+from spectrace.proofs.request import bind_instance, settings_of
 from spectrace.proofs.result import Inductive
 from spectrace.proofs.strategy import Searched
 

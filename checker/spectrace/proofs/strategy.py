@@ -60,11 +60,9 @@ def prove_best[R: ProofOutcome](spec: Provable[R], options: ProveArguments) -> R
             replace(options, time_limit=options.time_limit and share * options.time_limit)
         )
     except (UnsupportedError, BindError) as refusal:
-        if isinstance(refusal, UnsupportedError) and not (
-            options.find_lemmas or options.is_explored
-        ):
-            if (failure := spec.search(options, compiles=True).failure) is not None:
-                return failure
+        is_searched = options.find_lemmas or options.is_explored or isinstance(refusal, BindError)
+        if not is_searched and (failure := spec.search(options, compiles=True).failure) is not None:
+            return failure
         if not options.is_plain:
             raise
         return _fall_back(spec, options, refusal.text.removeprefix(REFUSAL))

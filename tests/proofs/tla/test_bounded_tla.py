@@ -207,7 +207,7 @@ def test_an_undefined_initial_value_is_found_without_listing_the_choices():
 def test_a_fold_is_refused_in_the_module_of_the_user():
     module = write("s", "s = {}", "s' = {1, 2}", "ApaFoldSet(LAMBDA t, x : x - t, 0, s) < 9")
     with pytest.raises(spectrace.UnsupportedError, match=r"M.tla:6: .* only `--method bmc`"):
-        spectrace.prove(module)
+        spectrace.prove(module, unbounded=False)
 
 
 @pytest.mark.verdict
@@ -242,6 +242,6 @@ def test_a_choice_of_any_number_needs_a_proof_for_any_size():
     claim = "n = ApaFoldSeqLeft(LAMBDA t, d : IF d < 5 THEN t ELSE d + t, 0, q)"
     module = write("q, n", r"q = <<>> /\ n = 0", step, claim)
     with pytest.raises(spectrace.UnsupportedError) as error:
-        spectrace.prove(module)
+        spectrace.prove(module, unbounded=False)
     assert "--unbounded" in error.value.hint
     assert spectrace.prove(module, unbounded=True).verdict == "holds"
