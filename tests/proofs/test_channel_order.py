@@ -130,7 +130,7 @@ def test_sent_can_be_used_beside_the_ghosts():
 
 @pytest.mark.parametrize(
     ("instance", "unbounded", "reason"),
-    [("skipping", True, "it assumes stride == 1"), ("plain", False, "need --unbounded")],
+    [("skipping", True, "it assumes stride == 1"), ("plain", False, "need a proof for any size")],
 )
 def test_a_lemma_file_for_other_proofs_is_not_used(path, instance, unbounded, reason):
     model, (warning,) = load_for_proof(path, instance, None, unbounded)

@@ -64,7 +64,7 @@ def test_a_module_that_is_not_encoded_in_time_shows_its_failure(refuted, monkeyp
         _prove=Mock(side_effect=tla.EncodingTimeout.__new__(tla.EncodingTimeout)),
     )
     with pytest.raises(tla.EncodingTimeout) if refuted is None else nullcontext():
-        assert tla.prove_module(Mock(), Mock(), None) is refuted
+        assert tla.prove_module(Mock(), Mock(), None)[1] is refuted
 
 
 def test_no_search_follows_a_proof_whose_initial_states_only_the_solver_can_list(monkeypatch):

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from dataclasses import asdict, dataclass
 from functools import cached_property
 from operator import attrgetter
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Self
 
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.errors import VERDICTS, Exit, StopCause, format_bugs
@@ -64,6 +64,10 @@ class ProofOutcome(JudgedResult):
 
     def mark_interrupted(self) -> None:
         raise NotImplementedError
+
+    def stand_in_for(self, general: Self) -> None:
+        """Takes over what the user should know of the failed proof for any size."""
+        self.not_for_any_size = str(general.lines()[1])
 
     def list_fallback(self, has_searched: bool) -> list[str]:
         """The lines that say why the verdict is only about the instance."""

@@ -65,7 +65,10 @@ def prove_best[R: ProofOutcome](spec: Provable[R], options: ProveArguments) -> R
             return failure
         if not options.is_plain:
             raise
-        return _fall_back(spec, options, refusal.text.removeprefix(REFUSAL))
+        special = _prove_instance(spec, options)
+        hint = f"; {refusal.hint}" if isinstance(refusal, BindError) and refusal.hint else ""
+        special.not_for_any_size = refusal.text.removeprefix(REFUSAL) + hint
+        return special
     return _choose(spec, options, first) if options.is_plain else first
 
 
@@ -75,13 +78,14 @@ def _choose[R: ProofOutcome](spec: Provable[R], options: ProveArguments, general
     if general.exit in (Exit.OK, Exit.BUG, Exit.INTERRUPTED) or general.is_final:
         return general
     try:
-        special = _fall_back(spec, options, general.lines()[1])
+        special = _prove_instance(spec, options)
     except UnsupportedError, BindError:
         return general
     except KeyboardInterrupt:
         general.mark_interrupted()
         return general
     special.strict = options.strict
+    special.stand_in_for(general)
     if special.exit == Exit.INTERRUPTED:
         general.mark_interrupted()
         return general
@@ -89,8 +93,6 @@ def _choose[R: ProofOutcome](spec: Provable[R], options: ProveArguments, general
     return special if is_decided or general.needs_instance else general
 
 
-def _fall_back[R: ProofOutcome](spec: Provable[R], options: ProveArguments, reason: str) -> R:
+def _prove_instance[R](spec: Provable[R], options: ProveArguments) -> R:
     work = options.lemma_work and WorkAccount(INSTANCE_WORK)
-    result = spec.prove(replace(options, unbounded=False, lemma_work=work))
-    result.not_for_any_size = reason
-    return result
+    return spec.prove(replace(options, unbounded=False, lemma_work=work))

@@ -152,7 +152,7 @@ def test_a_refusal_has_its_line_and_says_what_works(prove):
     module = "CONSTANT N VARIABLE x\nInit == x = 2^N\nNext == x' = x Safe == x > 0"
     with pytest.raises(UnsupportedError, match=r"M\.tla:4: .*`2\^N`") as refusal:
         prove(module, "CONSTANT N = 3")
-    assert "without --unbounded" in refusal.value.hint
+    assert "--instance-only" in refusal.value.hint
     assert prove(module, "CONSTANT N = 3", unbounded=False).verdict == "holds"
 
 

@@ -34,7 +34,7 @@ def test_the_sum_of_a_sequence_is_proved(prove, total):
 )
 def test_other_recursion_is_refused(prove, base, step):
     with pytest.raises(UnsupportedError, match="`F` is recursive"):
-        prove(f"{LOG} F(s) == IF s = <<>> THEN {base} ELSE {step} Safe == F(log) >= 0")
+        prove(f"{LOG} F(s) == IF s = <<>> THEN {base} ELSE {step} Safe == F(log) = F(log)")
 
 
 @pytest.mark.verdict
@@ -65,8 +65,10 @@ def test_the_middle_state_of_a_composition_is_not_confused_with_the_first(prove)
     assert result.verdict == "holds"
     result = prove(f"{module} Next == {step} Safe == x = 0", method="bmc", unbounded=False)
     assert result.verdict == "violated"
+    nested = rf"{module} Next == x < 6 /\ (A \cdot (A \cdot A))"
     with pytest.raises(UnsupportedError, match="left operand"):
-        prove(rf"{module} Next == A \cdot (A \cdot A) Safe == x # 3")
+        prove(f"{nested} Safe == x # 4")
+    assert prove(f"{nested} Safe == x # 3").exit == 12
 
 
 @pytest.mark.slow

@@ -133,6 +133,10 @@ class TlaProof(ProofOutcome):
     def needs_instance(self) -> bool:
         return bool(self.counterexample) and self.is_beyond_configuration
 
+    def stand_in_for(self, general: TlaProof) -> None:
+        super().stand_in_for(general)
+        self.missing_assumptions = general.missing_assumptions
+
     def mark_interrupted(self) -> None:
         self.translated.mark_interrupted()
 
