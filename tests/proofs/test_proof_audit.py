@@ -52,6 +52,7 @@ def read_everything_again(finder: find.Finder) -> Any:
 def drop_faults_of_lemmas(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(find.Finder, "_model_with_lemmas", read_everything_again)
     monkeypatch.setattr("spectrace.proofs.lemmas.find.find_violation", lambda *_: None)
+    monkeypatch.setattr("spectrace.proofs.provable.search_briefly", lambda *_: (None, False))
 
     def list_setups(given, *_):
         """The search would notice the leak at the given size."""

@@ -1,0 +1,306 @@
+"""The plain command: a brief search, a proof for any size, and then one of the instance."""
+
+from __future__ import annotations
+
+import random
+from pathlib import Path
+
+import pytest
+from tiers import for_seeds
+
+import spectrace
+from spectrace.proofs import strategy
+from spectrace.proofs.any_size import UnboundedAttempt
+from spectrace.proofs.provable import ProvableSpec
+from spectrace.proofs.smt.unbounded import induction
+from spectrace.proofs.tla.provable import ProvableModule
+
+pytestmark = pytest.mark.verdict
+ANY_SIZE = "holds: in all reachable states at any size"
+THIS_INSTANCE = "holds: in all reachable states of this instance"
+FALLBACK = "no proof for any size"
+
+COUNTER = """protocol counter
+param top: int = 2
+var x: int = 0
+action Up
+    require x < top
+    x += 1
+terminal: true
+"""
+STAGES = """protocol stages
+var sent_off: bool = false
+var arrived: bool = false
+var done: bool = false
+action Send
+    sent_off := true
+action Arrive
+    require sent_off
+    arrived := true
+action Finish
+    require arrived
+    done := true
+invariant InOrder: done implies sent_off
+"""
+WATERMARK = """protocol watermark
+param jobs: int = 2
+var done: set[int] = {}
+var low: int = 0
+var saved: int = 0
+action Finish(j: 0..jobs)
+    done += {j}
+action Advance
+    require low < jobs and low in done
+    low += 1
+action Save
+    saved := low
+invariant NoSkip: forall j in range(saved). j in done
+"""
+MODULE = """---- MODULE M ----
+EXTENDS Integers
+CONSTANT N
+VARIABLE x
+Init == x = 0
+Next == {}
+Safe == {}
+Few == x < 2
+Small == x <= 2
+====
+"""
+
+
+@pytest.fixture
+def prove(cli, tmp_path, monkeypatch):
+    """Runs the command on a spec, or on a module with the rest of its configuration."""
+    monkeypatch.chdir(tmp_path)
+
+    def run(text, *flags, config=None):
+        name = "s.spec" if config is None else "M.tla"
+        Path(name).write_text(text)
+        Path("M.cfg").write_text(f"CONSTANT N = 2 INIT Init NEXT Next INVARIANT Safe {config}")
+        result = cli("prove", name, "--jobs", 1, "--audit", "off", *flags)
+        return result.code, " ".join((result.out + result.err).split())
+
+    return run
+
+
+def forbid_solver(monkeypatch):
+    for provable in ProvableSpec, ProvableModule:
+        monkeypatch.setattr(provable, "prove", lambda *_: pytest.fail("the solver was asked"))
+
+
+def test_a_natural_parameter_is_taken_as_one_unless_the_flag_says_otherwise(prove):
+    spec = COUNTER + "invariant Below: x <= top\n"
+    code, out = prove(spec)
+    assert code == 0 and ANY_SIZE in out and "any natural number for top" in out
+    assert "lemma" not in out
+    code, out = prove(spec, "--unbounded")
+    assert code == 12 and "top = -1" in out
+    code, out = prove(spec, "--instance-only")
+    assert code == 0 and THIS_INSTANCE in out and FALLBACK not in out
+    assert prove(spec, "--unbounded", "--instance-only")[0] == 1
+
+
+def test_a_negative_parameter_may_be_any_integer(prove):
+    code, out = prove(COUNTER + "invariant Natural: x >= 0\n", "-D", "top=-1")
+    assert code == 0 and "any top" in out
+
+
+def test_lemmas_are_found_without_a_flag_and_kept_with_one(prove, cli):
+    code, out = prove(STAGES, "--write")
+    assert code == 0 and ANY_SIZE in out and "added to s.spec" in out
+    assert cli("prove", "s.spec", "--unbounded", "--jobs", 1).code == 0
+
+
+def test_written_lemmas_are_not_completed_unasked(prove):
+    code, out = prove(STAGES + "lemma Idle: done implies arrived\n")
+    assert code == 15 and "add `--find-lemmas`" in out and FALLBACK not in out
+
+
+def test_a_violation_at_another_size_is_the_verdict(prove):
+    code, out = prove(COUNTER + "invariant Below: x < top or x > 0\n")
+    assert code == 12 and "at top = 0" in out and "assume top >= 1" in out
+
+
+def test_a_lemma_for_one_instance_still_proves_that(prove):
+    code, out = prove(COUNTER + "invariant Natural: x >= 0\nlemma Some: top > 0\n")
+    assert code == 0 and THIS_INSTANCE in out
+    assert f"{FALLBACK} (`--unbounded` shows more): violated: Some" in out
+
+
+def test_an_initial_value_that_fits_only_some_sizes(prove):
+    spec = COUNTER.replace("x: int = 0", "x: 0..top = 1") + "invariant Some: x >= 1\n"
+    code, out = prove(spec)
+    assert code == 0 and THIS_INSTANCE in out and "an `assume` can exclude" in out
+    assert prove(spec, "--unbounded")[0] == 2
+
+
+REFUSED = """protocol refused
+var xs: seq[0..1, 2] = []
+action Add
+    require len(xs) < 2
+    xs += [1]
+invariant Few: len(sorted(xs, key=lambda x: -x)) <= {}
+terminal: true
+"""
+
+
+def test_a_refusal_falls_back_on_the_instance_and_hides_no_flaw(prove):
+    code, out = prove(REFUSED.format(2))
+    assert code == 0 and THIS_INSTANCE in out and FALLBACK in out
+    assert prove(REFUSED.format(2), "--unbounded")[0] == 20
+    assert prove(REFUSED.format(1), "--unbounded")[0] == 12
+
+
+def test_a_spec_without_an_instance_has_nothing_to_fall_back_on(prove):
+    spec = STAGES.replace("var sent_off", "sort Unused\nvar sent_off") + "lemma Idle: true\n"
+    assert prove(spec)[0] == 15
+
+
+@pytest.mark.parametrize(
+    ("ending", "code"),
+    [
+        ("invariant Below: x < top", 12),
+        ("step Same: x' == x", 12),
+        ("invariant Defined: 2 // (2 - x) > 0", 75),
+        ("", 11),
+    ],
+    ids=["invariant", "step", "error", "deadlock"],
+)
+def test_a_flaw_is_found_before_the_solver_is_asked(prove, monkeypatch, ending, code):
+    forbid_solver(monkeypatch)
+    spec = COUNTER if ending else COUNTER.replace("terminal: true", "invariant Any: x >= 0")
+    assert prove(f"{spec}{ending}\n")[0] == code
+
+
+def test_machine_code_finds_a_flaw_beyond_the_first_states(prove, monkeypatch):
+    forbid_solver(monkeypatch)
+    monkeypatch.setattr("spectrace.proofs.first_states.BRIEF_UNITS", 300)
+    code, out = prove(COUNTER + "invariant Below: x < 50\n", "-D", "top=60")
+    assert code == 12 and "50 steps" in out
+
+
+def test_a_deadlock_does_not_replace_a_proof_that_a_flag_has_asked_for(prove):
+    spec = COUNTER.replace("terminal: true", "invariant Natural: x >= 0")
+    code, out = prove(spec, "--unbounded", "--find-lemmas")
+    assert code == 11 and "proved: Natural" in out
+
+
+def test_an_error_in_an_initial_value_is_one_of_the_spec(prove):
+    spec = "protocol p\nvar x: 0..2 in {n for n in 0..2 if 2 // n > 0}\ninvariant Any: x >= 0\n"
+    assert prove(spec)[0] == 2
+
+
+def test_counted_work_ends_the_search(prove, monkeypatch):
+    monkeypatch.setattr(strategy, "ANY_SIZE_WORK", 1)
+    code, out = prove(STAGES)
+    assert code == 0 and THIS_INSTANCE in out
+    assert f"{FALLBACK} (`--unbounded --find-lemmas` shows more): not inductive" in out
+
+
+@pytest.mark.slow
+def test_a_search_without_work_says_how_to_go_on(prove, monkeypatch):
+    monkeypatch.setattr(strategy, "ANY_SIZE_WORK", 1)
+    monkeypatch.setattr(strategy, "INSTANCE_WORK", 1)
+    code, out = prove(STAGES)
+    assert code == 15 and "has used up its work" in out and "cannot express" not in out
+    assert prove(STAGES, "--find-lemmas")[0] == 0
+
+
+@pytest.mark.parametrize("is_raised", [True, False], ids=["raised", "returned"])
+def test_ctrl_c_in_the_fallback_keeps_the_first_result(prove, monkeypatch, is_raised):
+    prove_instance = strategy._prove_instance
+
+    def interrupt(*arguments):
+        if is_raised:
+            raise KeyboardInterrupt
+        (result := prove_instance(*arguments)).mark_interrupted()
+        return result
+
+    monkeypatch.setattr(strategy, "_prove_instance", interrupt)
+    code, out = prove(STAGES + "lemma Idle: true\n")
+    assert code == 130 and "any sizes" in out and "InOrder" in out
+
+
+def test_the_search_tries_an_invariant_about_another_variable(prove):
+    code, out = prove(WATERMARK)
+    assert code == 0 and ANY_SIZE in out and "forall j in range(low). j in done" in out
+
+
+def test_the_defaults_of_the_solver_come_before_finite_instances(prove, monkeypatch):
+    monkeypatch.setattr(induction.Unbounded, "_try_quickly", lambda *_, **__: "unknown")
+    monkeypatch.setattr(UnboundedAttempt, "_look_further", lambda *_: pytest.fail("an instance"))
+    monkeypatch.setattr("spectrace.proofs.any_size.CtiSearch.ask_smallest", pytest.fail)
+    for spec in COUNTER + "invariant Natural: x >= 0\n", STAGES + "lemma L: arrived implies sent_off\n":
+        code, out = prove(spec, "--unbounded")
+        assert code == 0 and ANY_SIZE in out
+
+
+@pytest.mark.parametrize(
+    ("safe", "config", "code"),
+    [("x < 2", "", 12), ("x >= 0", "", 11)],
+    ids=["invariant", "deadlock"],
+)
+def test_a_flaw_of_a_module_is_found_before_its_translation(prove, monkeypatch, safe, config, code):
+    forbid_solver(monkeypatch)
+    assert prove(MODULE.format("x < N /\\ x' = x + 1", safe), config=config)[0] == code
+
+
+def test_a_module_is_proved_for_any_constants(prove):
+    module = MODULE.format("x < N /\\ x' = x + 1", "x <= N")
+    code, out = prove(module, config="CHECK_DEADLOCK FALSE")
+    assert code == 0 and "for all values of the arbitrary constants" in out
+    code, out = prove(module, "--unbounded", "--find-lemmas", config="")
+    assert code == 11 and "queries" in out
+
+
+@pytest.mark.parametrize(
+    ("step", "safe", "flags", "config", "code"),
+    [
+        ("x' = x + 1", "x <= 2", [], "CONSTRAINT Few", 0),
+        ("x < N /\\ x' = x + 1", "x >= 0", ["--invariant", "Small"], "", 0),
+        ("x < N /\\ x' = x + 1", "x <= 2", [], "", 12),
+    ],
+    ids=["constraint", "lemma", "claim"],
+)
+def test_a_violation_beyond_the_configuration(prove, step, safe, flags, config, code):
+    flags = flags or ["--invariant", "TRUE"]  # so that no lemma is searched for
+    found, out = prove(MODULE.format(step, safe), *flags, config=f"{config} CHECK_DEADLOCK FALSE")
+    assert found == code and "violated: S" in out and (FALLBACK in out) == (code == 0)
+
+
+def write_counters(rng):
+    """Two counters, with random guards and claims, which may depend on the size."""
+
+    def condition():
+        left, right = rng.choice("ab"), rng.choice(["a", "b", "n", "n", "2", "3"])
+        return f"{left} {rng.choice(['<=', '<=', '<', '!='])} {right} + {rng.choice([0, 0, 1])}"
+
+    lines = ["protocol counters", "param n: int = 2", "var a: int = 0", "var b: int = 0"]
+    for name in "ab":
+        lines += [f"action Raise_{name}", f"    require {name} < n and {condition()}"]
+        lines += [f"    {name} {rng.choice(['+= 1', '+= 1', ':= a'])}"]
+    lines += [f"invariant Claim: {condition()}", "terminal: true"]
+    lines += [f"lemma Help: {condition()}"] * (rng.random() < 0.3)
+    return "\n".join([*lines, ""])
+
+
+@pytest.mark.slow
+@for_seeds(range(12), 300)
+def test_the_verdict_agrees_with_the_search_at_each_size(seed, folder):
+    path = folder / "counters.spec"
+    path.write_text(write_counters(random.Random(seed)))
+    plain = spectrace.prove(path, jobs=1)
+    data = plain.data()
+
+    def explore(n):
+        return spectrace.check(path, sizes={"n": n}, engine="python").verdict
+
+    if explore(2) == "violated":
+        assert plain.exit == 12
+    elif plain.exit == 12:
+        assert explore(data["trace_sizes"]["n"]) == "violated" and data["trace_sizes"]["n"] >= 0
+    elif plain.exit == 0 and data["unbounded"]:
+        assert "violated" not in map(explore, range(7))
+    elif plain.exit:
+        assert spectrace.prove(path, jobs=1, unbounded=False).exit
