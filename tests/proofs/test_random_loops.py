@@ -3,7 +3,6 @@
 import re
 from contextlib import suppress
 from dataclasses import replace
-from itertools import count
 from random import Random
 
 import pytest
@@ -27,10 +26,11 @@ ERROR = "error"
 
 def draw(seed):
     """Returns the first text for a seed that the front end accepts."""
-    for attempt in count():
+    for attempt in range(100):
         with suppress(spectrace.SpecErrors):
             spectrace.bind(text := write_spec(f"{seed} {attempt}"))
             return text
+    raise AssertionError(seed)
 
 
 def judge(instance, before, after):

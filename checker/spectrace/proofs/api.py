@@ -1,6 +1,6 @@
 """The library function `prove`: proofs by induction, and bounded model checking.
 
-It loads the spec, runs the chosen method with Z3, and audits a positive result: the reference
+It runs the methods that strategy.py chooses with Z3, and audits a positive result: the reference
 interpreter searches for a counterexample to the *claim*, to catch bugs of the prover (audit.py). A
 TLA+ module is translated to a spec (tla/), which then takes the same way.
 
@@ -27,7 +27,6 @@ from typing import TYPE_CHECKING, Literal, Unpack
 
 from spectrace.core.interface.errors import (
     AuditError,
-    BindError,
     StopCause,
     UnsupportedError,
     UsageError,
@@ -37,10 +36,7 @@ from spectrace.core.interface.errors import (
 from spectrace.core.interface.loading import (
     LoadOptions,
     TlaKeywords,
-    bind,
     find_tla_options,
-    model_of,
-    with_faults,
 )
 from spectrace.core.interface.reports import NO_DEADLOCK, describe_needed_sizes
 from spectrace.core.interface.runtime import (
@@ -53,7 +49,6 @@ from spectrace.core.interface.runtime import (
     cap_timeout,
     enforce_deadline,
     enforce_limits,
-    limit_loading,
     memory_limit,
     parse_budget,
     perf_counter,
@@ -66,10 +61,9 @@ from spectrace.core.interface.search import (
     explore_with_widening,
     ignore_forgeries,
 )
-from spectrace.core.interface.spec import Instance, Model, NetworkKind, SpecReport, types
+from spectrace.core.interface.spec import Instance, Model, NetworkKind, SpecReport
 from spectrace.proofs.confirmation import require_cvc5
 from spectrace.proofs.lemmas.status import Status
-from spectrace.proofs.loading import load_for_proof, refuse_changed_forgery
 from spectrace.proofs.options import (
     DEFAULT_DEPTH,
     DEFAULT_K,
@@ -78,9 +72,11 @@ from spectrace.proofs.options import (
     validate_claims,
     validate_options,
 )
+from spectrace.proofs.request import bind_instance, settings_of
 from spectrace.proofs.result import Bounded, Inductive
 from spectrace.proofs.smt.interrupts import interrupting_solvers
 from spectrace.proofs.smt.lock import using_z3
+from spectrace.proofs.strategy import REFUSAL, prove_best
 from spectrace.proofs.trial_sizes import (
     check_estimate,
     count_terms,
@@ -97,8 +93,6 @@ if TYPE_CHECKING:
     from spectrace.proofs.proof import Proof, Settings
     from spectrace.proofs.tla.result import TlaProof
 
-# With --unbounded: tried in turn for sorts and parameters that have no value.
-FALLBACK_SIZES = (2, 1, 3, 0)
 # With more terms than this, both by an estimate from the properties and when they are built, the
 # Boolean encoding is slower than that for any size.
 MAX_WIDENINGS = 6  # for the values that a recursion or a fold computes
@@ -118,7 +112,7 @@ def prove(
     jobs: int = 2,
     timeout: float | None = None,
     max_states: int | None = 1_000_000,
-    unbounded: bool = False,
+    unbounded: bool | None = None,
     find_lemmas: bool = False,
     write: bool = False,
     max_memory: int | None = None,
@@ -134,7 +128,7 @@ def prove(
     only: str | Sequence[str] = (),
     **tla: Unpack[TlaKeywords],
 ) -> Inductive | Bounded | EprReport | TlaProof:
-    """Proves an instance with an SMT solver, without exploring its states.
+    """Proves a spec with an SMT solver: for any size if it can, and else for the instance.
 
         assert spectrace.prove("two_phase_commit").verdict == "holds"
 
@@ -142,7 +136,8 @@ def prove(
         unless `spec` is a loaded model.
     k: for "k-induction", the number of states in the induction hypothesis (default 2). Other
         methods ignore `depth` and `k`, with a warning.
-    show: "epr", with `unbounded`, returns the quantifier alternation graph instead of a proof.
+    unbounded: True asks only for a proof for any size, and False only for one of the instance.
+    show: "epr" returns the quantifier alternation graph instead of a proof.
     progress: as for `check`.
 
     The other keywords are like the flags of `spectrace prove --help`, with times in seconds and
@@ -157,15 +152,8 @@ def prove(
     module = find_tla_options(spec, LoadOptions(instance, sizes, faults, **tla))
     if invariants and not module:
         raise UsageError("--invariant is only for TLA+ modules", "declare a `lemma` in the spec")
-    with limit_loading(time_limit):
-        if method != "bmc" and not module:
-            spec, unused_lemmas = load_for_proof(spec, instance, sizes, unbounded)
-            warnings += unused_lemmas
-        if faults:
-            spec = with_faults(model_of(spec), instance, faults)
-            refuse_changed_forgery(spec)
-    # Each field that is not listed here is taken from the local variable of its name. So `spec` and
-    # `warnings` are passed on as they were changed above.
+    is_open = unbounded is None and method == "induction"
+    # Each field that is not listed here is taken from the local variable of its name.
     options = arguments.gather(
         ProveArguments,
         locals(),
@@ -175,6 +163,8 @@ def prove(
         max_states=arguments.MAX_COUNT if max_states is None else max_states,
         finds_dead_actions=not module,
         only=(only,) if isinstance(only, str) else tuple(only),
+        unbounded=bool(unbounded or is_open),
+        is_plain=is_open and not show,
     )
     options = validate_options(options, is_tla=bool(module))
     if cvc5:
@@ -183,21 +173,25 @@ def prove(
     result: Inductive | Bounded | EprReport | TlaProof
     with interrupting_solvers(), using_z3(options.end), _restart_names():
         if module:
-            from spectrace.proofs.tla.api import open_request, prove_module
-            from spectrace.proofs.tla.first_states import search_unproved
+            from spectrace.proofs.tla.api import open_request
+            from spectrace.proofs.tla.provable import ProvableModule
 
             names = [invariants] if isinstance(invariants, str) else invariants
+            options = replace(options, instance=None, sizes={})
             with enforce_deadline(options.end):
-                request = open_request(module, names, replace(options, instance=None, sizes={}))
-            result = prove_module(replace(request, progress=progress), prover, budget)
-            if result.has_claim:
-                search_unproved(request.opened, result)
+                request = replace(open_request(module, names, options), progress=progress)
+            provable = ProvableModule(request, prover, budget)
+            result = provable.prove(options) if method == "bmc" else prove_best(provable, options)
+            provable.finish(result)
         else:
-            result = prover(options, progress)
-            if cvc5 and isinstance(result, Inductive) and result.is_proved:
-                from spectrace.proofs.export import Wording, confirm_proof
+            from spectrace.proofs.provable import ProvableSpec
 
-                confirm_proof(result, result.proof, Wording())
+            typed = ProvableSpec(options, faults, partial(prover, progress=progress))
+            if method == "bmc" or show:
+                result = prover(typed.load(options), progress)
+            else:
+                result = prove_best(typed, options)
+                typed.finish(result)
     result.total = perf_counter() - options.started
     return result
 
@@ -245,6 +239,7 @@ def prove_and_audit(
         except KeyboardInterrupt:
             result.mark_interrupted()
     if isinstance(result, Inductive):
+        result.proof.is_lemma_file_new = not requested.model.source.lemmas
         result.proof.encoding = None  # the result must not keep the solver's terms alive
         # A search for lemmas binds a model again that has already lost its hidden ghosts.
         result.proof.instance = replace(result.proof.instance, unhidden=requested.unhidden)
@@ -266,42 +261,18 @@ def _limit_memory(max_memory: int | None) -> Iterator[None]:
         yield
 
 
-def settings_of(options: ProveArguments) -> Settings:
-    """The part of the options that a proof by induction needs."""
-    from spectrace.proofs.proof import Settings
-
-    return Settings(
-        k=options.k if options.method == "k-induction" else 1,
-        jobs=options.jobs,
-        timeout=options.timeout,
-        deadlock=options.deadlock and not options.unbounded,
-        max_states=options.max_states,
-        end=options.end,
-        memory=options.max_memory,
-        finds_dead_actions=options.finds_dead_actions,
-        is_translated=not options.finds_dead_actions,
-        uses_cache=True,
-        narrow=_narrow_capacities,
-        only=options.only,
-    )
-
-
-def _narrow_capacities(instance: Instance) -> Instance:
-    """The instance with the capacities that the search for lemmas would give it."""
-    from spectrace.proofs.lemmas.sizes import SizeChooser
-
-    return SizeChooser(instance).narrow(instance)
-
-
 # The instance
 
 
 def instance_of(options: ProveArguments) -> Instance:
     """The instance to prove. Raises UnsupportedError at the time limit."""
     from spectrace.proofs.induction import encoding_in_time
+    from spectrace.proofs.smt.unbounded.theories.defaults import assume_naturals
 
     with encoding_in_time(settings_of(options)):
-        instance = _bind_instance(options)
+        instance = bind_instance(options)
+        if options.is_plain and options.unbounded and options.finds_dead_actions:
+            instance = assume_naturals(instance)
         validate_claims(options.only, instance)
         if not (options.unbounded and can_edit_logs(instance)):
             return instance
@@ -309,30 +280,6 @@ def instance_of(options: ProveArguments) -> Instance:
 
         with reporting_refusals(instance):
             return choose_logs(instance, settings_of(options))
-
-
-def _bind_instance(options: ProveArguments) -> Instance:
-    """Binds the instance. With --unbounded and a spec without instances, any valid sizes do."""
-    model = model_of(options.spec)
-    # The instance that --faults adds has no location in the source.
-    declares_instances = any(decl.span for decl in model.instances.values())
-    if not options.unbounded or declares_instances:
-        return bind(model, options.instance, options.sizes)
-    numbers = [
-        name
-        for name, param in model.params.items()
-        if isinstance(param.type, types.Int) and param.default is None
-    ]
-    missing = [name for name in (*model.sorts, *numbers) if name not in options.sizes]
-
-    def bind_at(size: int) -> Instance:
-        return bind(model, options.instance, {**options.sizes, **dict.fromkeys(missing, size)})
-
-    if missing:
-        for size in FALLBACK_SIZES[:-1]:
-            with suppress(BindError):
-                return bind_at(size)
-    return bind_at(FALLBACK_SIZES[-1])
 
 
 # The methods
@@ -515,7 +462,7 @@ def _prove_instance(
 
         plain = ignore_forgeries(instance)
         run = partial(prove_large, plain, settings_of(options), options.find_lemmas)
-        return _keep_lemmas(options, plain, run, progress)
+        return _run_with_status(options, run, progress)
 
     if options.method != "induction":
         return _prove_finite(options, instance, progress)
@@ -613,29 +560,16 @@ def _prove_with_lemma_search(
     from spectrace.proofs.lemmas.find import prove_with_search
 
     run = partial(prove_with_search, instance, settings, options.unbounded)
-    return _keep_lemmas(options, instance, run, progress)
+    return _run_with_status(options, run, progress)
 
 
-def _keep_lemmas(
+def _run_with_status(
     options: ProveArguments,
-    instance: Instance,
     run: Callable[[Status], tuple[Proof, FoundLemmas | None]],
     progress: Callable[[Progress], None] | None,
 ) -> Inductive:
-    """Runs a proof, and with --write stores the lemmas that it finds."""
-    from spectrace.proofs.lemmas import saving
-
-    destination = saving.find_destination(instance.model.source) if options.write else None
     with Status(progress if options.find_lemmas else None).repeating() as status:
-        proof, search = run(status)
-    if destination and search and search.lemmas:
-        if search.needs_lemma_file:
-            destination = destination.with_suffix(".lemmas")
-        saving.append_lemmas(destination, search.lemmas)
-        search.written_to = str(destination)
-    else:
-        proof.is_lemma_file_new = not instance.model.source.lemmas
-    return Inductive(options, proof, search)
+        return Inductive(options, *run(status))
 
 
 def _build_quantifier_graph(options: ProveArguments, instance: Instance) -> EprReport:
@@ -661,12 +595,12 @@ def reporting_refusals(instance: Instance) -> Iterator[None]:
         yield
     except NotEncodable as error:
         location = f" ({instance.model.place(error.node)})" if error.node is not None else ""
-        hint = "without --unbounded the instance is proved"
+        hint = "--instance-only proves the instance"
         if instance.network is NetworkKind.TCP:  # its encoding is too large for most instances
             hint = "`spectrace check` searches the instance"
         if error.hint:
             hint = f"{error.hint}; {hint}"
-        message = f"this cannot be proved for any size: {error.text}{location}"
+        message = f"{REFUSAL}{error.text}{location}"
         raise UnsupportedError(message, hint) from error
     except TooLarge as error:
         raise UnsupportedError(
@@ -720,7 +654,8 @@ def _search_unproved(result: Inductive | Bounded, claim: Claim, budget: Budget) 
 
     options, instance = result.options, claim.instance
     deadlock = options.deadlock and instance.may_deadlock and not result.covers_deadlocks
-    if deadlock or instance.refinements or (result.is_general and instance.model.limited):
+    is_open = deadlock or (result.is_general and instance.model.limited)
+    if (is_open and not options.is_explored) or instance.refinements:
         units = budget.units(claim.queries * SECONDS_PER_QUERY)
         settings = replace(settings_of(options), deadlock=deadlock)
         try:
