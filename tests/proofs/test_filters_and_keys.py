@@ -28,7 +28,7 @@ FILTERS = "list, copy := [x for x in list if x > k], [x for x in copy if {}]"
     ("step", "is_true"),
     [
         (FILTERS.format("not x <= k"), True),
-        (FILTERS.format("x >= k"), False),
+        pytest.param(FILTERS.format("x >= k"), False, marks=pytest.mark.slow),
         ("logs := {n: [x for x in logs[n] if x != k] for n in Node}", True),
         ("logs := {n: [x for x in logs[n] if x != k or n == one] for n in Node}", False),
     ],
@@ -53,7 +53,10 @@ invariant Fresh: all(k < next for k in balance)
 """
 
 
-@pytest.mark.parametrize(("key", "unproved"), [("next", set()), ("next - 1", {PRESERVED})])
+@pytest.mark.parametrize(
+    ("key", "unproved"),
+    [("next", set()), pytest.param("next - 1", {PRESERVED}, marks=pytest.mark.slow)],
+)
 def test_the_values_of_a_dictionary_with_integer_keys_are_added_up(key, unproved):
     assert list_unproved(ACCOUNTS.replace("STEP", f"balance[{key}] := amount")) == unproved
 

@@ -6,10 +6,13 @@ import pytest
 from short_tries import list_unproved
 
 import spectrace
-from spectrace.core.interface.spec import frames
+from spectrace.core.interface.spec import InstanceDecl, bind, frames
+from spectrace.proofs import shares
+from spectrace.proofs.lemmas.false_lemmas import explain_sample
 from spectrace.proofs.lemmas.phrases import list_phrases
 from spectrace.proofs.lemmas.scaling import _replace_in
-from spectrace.proofs.loop_steps import cut_like, list_flags
+from spectrace.proofs.loop_steps import cut_like, cut_loops, list_flags
+from spectrace.proofs.lowered_results import _explain
 from spectrace.proofs.lowering import lower_for_any_size
 from spectrace.proofs.smt.plan import DEFINED, FAULT, INITIALLY, PRESERVED, STEP
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
@@ -123,6 +126,17 @@ def test_a_lemma_that_a_loop_suspends_is_claimed_between_steps():
     assert list_unproved(count(WHILE, "lemma Same: m == n")) == set()
 
 
+@pytest.mark.parametrize(
+    ("claim", "reason"),
+    [("lemma Same: m == n", "between two rounds"), ("invariant Low: m < 1", "rounds of loops")],
+)
+def test_a_violation_that_the_spec_does_not_confirm_is_explained(claim, reason):
+    real = spectrace.bind(count(WHILE, claim))
+    cut = bind(cut_loops(real.model, InstanceDecl(real.name)), real.name, real.sizes)
+    assert reason in _explain(explain_sample(cut, shares.ARTEFACT.end_before(None)))
+
+
+@pytest.mark.slow
 def test_a_lemma_that_fails_in_a_rare_round_gets_a_remedy():
     body = "for i in range(top)\n    n := n * n + i // 3\nn := 0"
     result = prove(count(body, "lemma Zero: n == 0", "instance one: top = 2"), None)

@@ -231,7 +231,10 @@ def test_the_defaults_of_the_solver_come_before_finite_instances(prove, monkeypa
     monkeypatch.setattr(induction.Unbounded, "_try_quickly", lambda *_, **__: "unknown")
     monkeypatch.setattr(UnboundedAttempt, "_look_further", lambda *_: pytest.fail("an instance"))
     monkeypatch.setattr("spectrace.proofs.any_size.CtiSearch.ask_smallest", pytest.fail)
-    for spec in COUNTER + "invariant Natural: x >= 0\n", STAGES + "lemma L: arrived implies sent_off\n":
+    for spec in (
+        COUNTER + "invariant Natural: x >= 0\n",
+        STAGES + "lemma L: arrived implies sent_off\n",
+    ):
         code, out = prove(spec, "--unbounded")
         assert code == 0 and ANY_SIZE in out
 

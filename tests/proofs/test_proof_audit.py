@@ -186,7 +186,9 @@ BUGS = {
 
 def verdict_of(path: Path, **options: Any) -> str:
     try:
-        return spectrace.prove(path, deadlock=False, jobs=1, **{"unbounded": False} | options).verdict
+        return spectrace.prove(
+            path, deadlock=False, jobs=1, **{"unbounded": False} | options
+        ).verdict
     except BindError:
         return "error"
 

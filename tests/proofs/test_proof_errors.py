@@ -31,7 +31,9 @@ def write(folder: Path, text: str) -> Path:
 
 def prove(path: Path, **options: Any) -> Any:
     """The proof alone: an audit would find these errors, too."""
-    return spectrace.prove(path, deadlock=False, jobs=1, audit=False, **{"unbounded": False} | options)
+    return spectrace.prove(
+        path, deadlock=False, jobs=1, audit=False, **{"unbounded": False} | options
+    )
 
 
 BAD_STARTS = {

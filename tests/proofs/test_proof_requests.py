@@ -24,7 +24,9 @@ def write(folder: Path, text: str) -> Path:
 
 def prove(path: Path, **options: Any) -> Any:
     """The proof alone, without an audit."""
-    return spectrace.prove(path, deadlock=False, jobs=1, audit=False, **{"unbounded": False} | options)
+    return spectrace.prove(
+        path, deadlock=False, jobs=1, audit=False, **{"unbounded": False} | options
+    )
 
 
 NEEDS_A_LEMMA = """

@@ -143,7 +143,7 @@ def list_suspended(model: Model) -> Iterator[Pattern]:
     """Yields each invariant that a loop suspends (../loop_steps.py), as most rounds preserve it."""
     flags = set(list_flags(model))
     for prop in (x for x in model.properties if x.kind == "invariant"):
-        if prop.expr.span and reads(prop.expr) & flags:
+        if prop.expr.span and reads(prop.expr) & flags and not _reads_transit(model, prop.expr):
             yield Pattern(f"({get_text(model, prop.expr.span)})")
 
 
