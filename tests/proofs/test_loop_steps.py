@@ -7,13 +7,14 @@ from short_tries import list_unproved
 
 import spectrace
 from spectrace.core.interface.spec import InstanceDecl, bind, frames
-from spectrace.proofs import shares
+from spectrace.proofs import shares, tcp_failures
 from spectrace.proofs.lemmas.false_lemmas import explain_sample
 from spectrace.proofs.lemmas.phrases import list_phrases
 from spectrace.proofs.lemmas.scaling import _replace_in
 from spectrace.proofs.loop_steps import cut_like, cut_loops, list_flags
-from spectrace.proofs.lowered_results import _explain
+from spectrace.proofs.lowered_results import carry_back
 from spectrace.proofs.lowering import lower_for_any_size
+from spectrace.proofs.proof import Settings, make_unencoded_proof
 from spectrace.proofs.smt.plan import DEFINED, FAULT, INITIALLY, PRESERVED, STEP
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
@@ -80,13 +81,15 @@ def test_a_violation_has_the_steps_of_the_spec(find_lemmas):
     assert "counterexample: 2 steps" in str(result) and "looping" not in str(result)
 
 
-def test_the_search_begins_with_the_sums_and_invariants_of_a_loop():
+def test_the_search_begins_with_the_sums_and_invariants_of_a_loop(tmp_path):
     text = count(
         "let k = 0\nwhile n < top\n    n += 1\n    k += 1\nm += k",
         "invariant Same: m == n",
         "invariant Up: n >= 0",
     )
-    result = prove(text, find_lemmas=True)
+    (tmp_path / "count.spec").write_text(text)
+    (tmp_path / "count.lemmas").write_text("lemma Whole: m >= 0\n")
+    result = prove(tmp_path / "count.spec", find_lemmas=True)
     assert (result.verdict, result.exit) == ("holds", 0)
     assert "Count.k" in str(result)
 
@@ -130,10 +133,16 @@ def test_a_lemma_that_a_loop_suspends_is_claimed_between_steps():
     ("claim", "reason"),
     [("lemma Same: m == n", "between two rounds"), ("invariant Low: m < 1", "rounds of loops")],
 )
-def test_a_violation_that_the_spec_does_not_confirm_is_explained(claim, reason):
+def test_a_violation_that_the_spec_does_not_confirm_is_explained(claim, reason, monkeypatch):
+    for search in "search_counterexample", "find_violation", "find_artefact":
+        monkeypatch.setattr(tcp_failures, search, lambda *_: None)
     real = spectrace.bind(count(WHILE, claim))
     cut = bind(cut_loops(real.model, InstanceDecl(real.name)), real.name, real.sizes)
-    assert reason in _explain(explain_sample(cut, shares.ARTEFACT.end_before(None)))
+    proof = make_unencoded_proof(cut, Settings(), True)
+    proof.cti = proof.counterexample = explain_sample(cut, shares.ARTEFACT.end_before(None))
+    carry_back(proof, None, real, Settings())
+    assert reason in proof.artefact and not proof.counterexample
+    assert proof.reachability.reachable is None
 
 
 @pytest.mark.slow
@@ -193,6 +202,19 @@ def test_the_conditions_of_liveness_are_evaluated_only_between_steps():
     text = count("while n < top\n    n += 1\nn := 0", "lemma Zero: Count.looping or n == 0")
     assert list_unproved(text + "liveness L: eventually 1 // (1 - n) == 1\n") == set()
     assert list_unproved(text + "liveness L: eventually 1 // n == 1\n") == {DEFINED}
+
+
+def test_rounds_that_add_to_a_set_or_have_their_own_entries_need_no_steps():
+    text = """var s: set[int] = {}
+var d: dict[int, bool] = {}
+action Fill(k: 0..3)
+    for i in range(k)
+        s += {i}
+        d[i] := true
+invariant Keys: all(i in d for i in s)
+"""
+    assert not list_flags(lower_for_any_size(spectrace.bind(text)).model)
+    assert list_unproved(text) == set()
 
 
 def test_a_loop_over_a_set_that_shares_an_option_is_still_refused():

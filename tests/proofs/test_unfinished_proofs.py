@@ -8,6 +8,7 @@ from written import write
 import spectrace
 from spectrace.core.engines.python.explore import ReferenceSearch
 from spectrace.core.interface.runtime import TimeLimitExceeded
+from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import SpecReport
 from spectrace.proofs import report, shares, tcp_failures, walks
 from spectrace.proofs.any_size import UnboundedAttempt
@@ -142,6 +143,16 @@ def test_only_an_open_proof_asks_whether_the_order_of_a_connection_matters(state
     carry_back(proof, None, real, settings)
     assert ("Letter overtakes Letter" in proof.artefact) == (state == "open")
     assert proof.interrupted == (state in ("interrupted", "Ctrl-C")) and not proof.counterexample
+
+
+def test_the_message_that_a_step_overtakes_is_found():
+    lowered = lower_tcp(spectrace.bind(LETTERS))
+    walk = false_lemmas.explain_sample(lowered, shares.ARTEFACT.end_before(None))
+    trace = walk.result.trace
+    steps = (Trace(state, (step,)) for state, step in zip(trace.states, trace.steps))
+    assert "Letter" in {
+        x.name for s in steps if (x := tcp_failures.find_overtaken(walk.instance, s))
+    }
 
 
 def test_a_search_for_lemmas_says_that_none_can_keep_the_order(monkeypatch):

@@ -24,7 +24,6 @@ from spectrace.proofs.lemmas import terms as t
 from spectrace.proofs.lemmas.building import can_equal, has_all, is_like, is_number
 from spectrace.proofs.lemmas.elections import list_election_facts
 from spectrace.proofs.lemmas.grammar import Grammar
-from spectrace.proofs.lemmas.loop_facts import list_loop_facts
 from spectrace.proofs.lemmas.mining import FACT_COST, Miner, Premises, are_alike
 from spectrace.proofs.lemmas.quorums import is_choosable
 from spectrace.proofs.lemmas.terms import Clause, Scope, Term, Variable
@@ -36,11 +35,11 @@ MAX_ORIGINS = 2  # patterns of one kind of message, if several are equally speci
 
 def list_facts(grammar: Grammar) -> list[Clause]:
     """Where messages are consumed, few of these facts are inductive, other than about votes."""
-    found = list(list_loop_facts(grammar))
     if grammar.model.network.kind != "set" and not grammar.quorums.families:
-        return found
+        return []
     keys = [x for x in grammar.first if x.is_key and not (x.is_record_key or x.is_wide)]
     scopes: list[Scope] = [(), *combinations(keys, 1), *combinations(keys, 2)]
+    found: list[Clause] = []
     for a, b in zip(grammar.first, grammar.second, strict=True):
         if a.message or a.is_record:
             found += _Facts(grammar, (a,)).list_bounds()

@@ -25,6 +25,7 @@ from typing import NamedTuple
 
 from spectrace.proofs.lemmas.costs import MAX_COST, Costs, is_counting
 from spectrace.proofs.lemmas.facts import list_facts
+from spectrace.proofs.lemmas.loop_facts import list_loop_facts
 from spectrace.proofs.lemmas.numbering import list_numberings
 from spectrace.proofs.lemmas.pool import Pool
 from spectrace.proofs.lemmas.result import INEXPRESSIBLE, SWAMPED, Statistics
@@ -83,6 +84,7 @@ class Strengthening:
         self.statistics = statistics
         self.solvers = list(islice(solvers, FIRST_SOLVERS))
         facts = [*list_facts(pool.grammar), *list_numberings(pool.grammar)]
+        facts += list_loop_facts(pool.grammar)
         self.clauses = [x for x in facts if x.cost <= MAX_RETAINED_COST]
         self._spare = [x for x in facts if x.cost > MAX_RETAINED_COST]  # unless the pool is cheaper
         self.settled: set[str] = set()  # claims that are known to need no clause
