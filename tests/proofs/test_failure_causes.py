@@ -137,7 +137,7 @@ def test_a_missing_lemma_does_not_hide_a_divisor_of_zero(tmp_path, monkeypatch, 
 )
 def test_only_a_product_of_unknowns_is_announced(tmp_path, value, is_gap):
     model = spectrace.load(write(tmp_path, FEES.replace("+= fee", f"+= {value}")))
-    assert bool(describe_gaps(model, ())) == is_gap
+    assert bool(describe_gaps(model)) == is_gap
 
 
 def test_a_flaw_that_needs_three_voters_is_found_without_samples(tmp_path, monkeypatch):

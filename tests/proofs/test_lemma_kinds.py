@@ -176,6 +176,7 @@ def test_a_candidate_that_cannot_be_encoded_is_dropped(place, tmp_path, monkeypa
 def test_an_inductive_claim_needs_no_walks(tmp_path, monkeypatch):
     walk = Mock(return_value=None)
     monkeypatch.setattr(find, "find_violation", walk)
+    monkeypatch.setattr("spectrace.proofs.provable.search_briefly", lambda *_: (None, False))
     for claim, walks in ("b implies a", 0), ("d implies a", 1):
         (tmp_path / "twins.spec").write_text(TWINS.replace("d implies a", claim))
         assert spectrace.prove(tmp_path / "twins.spec", **OPTIONS).verdict == "holds"

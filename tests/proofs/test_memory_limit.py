@@ -56,6 +56,7 @@ def test_a_running_solver_is_stopped(polled):
 @pytest.mark.parametrize(("megabytes", "walks"), [(150, 0), (1000, 1)])
 def test_a_tight_limit_is_not_spent_on_compiling_walks(tmp_path, monkeypatch, megabytes, walks):
     monkeypatch.setattr(find, "find_violation", Mock(return_value=None))
+    monkeypatch.setattr("spectrace.proofs.provable.search_briefly", lambda *_: (None, False))
     (tmp_path / "relay.spec").write_text(RELAY)
     options = {"unbounded": True, "find_lemmas": True, "max_memory": megabytes << 20}
     assert spectrace.prove(tmp_path / "relay.spec", jobs=1, **options).verdict == "holds"

@@ -261,7 +261,7 @@ def test_the_alternating_bit_protocol_needs_no_written_lemma():
 @for_seeds(range(2), 24)
 def test_each_lemma_of_an_instance_is_needed(seed, folder):
     text = write_service(seed)
-    options = {"deadlock": False, "jobs": 1, "audit": False, "time_limit": 600}
+    options = {"deadlock": False, "jobs": 1, "audit": False, "time_limit": 600, "unbounded": False}
     result = spectrace.prove(load_with_lemmas(folder, text, []), find_lemmas=True, **options)
     lemmas = result.data()["found_lemmas"]
     assert result.verdict == explore(load_with_lemmas(folder, text, lemmas)) == "holds"

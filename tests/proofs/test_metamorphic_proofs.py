@@ -87,7 +87,9 @@ def write(path: Path, text: str, broken: str = "") -> Path:
 
 
 def prove(path: Path, mode: dict[str, Any], **options: Any) -> Any:
-    return spectrace.prove(path, jobs=1, max_states=500, audit=False, **mode, **options)
+    return spectrace.prove(
+        path, jobs=1, max_states=500, audit=False, **{"unbounded": False} | mode, **options
+    )
 
 
 def list_named(result):
@@ -158,7 +160,9 @@ def test_a_proof_names_scenarios_and_what_reads_a_hidden_ghost(mode, network):
     text += "action B\n    require b < a\n    b += 1\n"
     text += f"invariant Claim: {'b <= most or most < 0' if 'find_lemmas' in mode else 'b <= a'}\n"
     text += "invariant Wrong: not g\nscenario Early\n    B\ninstance i: most = 2, hide g\n"
-    result = spectrace.prove(spectrace.load(text), jobs=1, audit=False, **mode)
+    result = spectrace.prove(
+        spectrace.load(text), jobs=1, audit=False, **{"unbounded": False} | mode
+    )
     assert (result.provisional, result.verdict) == ("holds", "unknown")
     assert {"Wrong", "Early"} <= list_named(result)
     assert "not checked: property Wrong" in str(result)

@@ -159,7 +159,7 @@ instance tall: top = 50
 @pytest.mark.slow
 @pytest.mark.parametrize("options", [{}, {"unbounded": True}, {"find_lemmas": True}])
 def test_walks_find_a_violation_that_is_too_deep_for_the_search(options):
-    result = spectrace.prove(STAIRS, max_states=100, **options)
+    result = spectrace.prove(STAIRS, max_states=100, **{"unbounded": False} | options)
     assert (result.verdict, len(result.trace)) == ("violated", 40)
     assert result.data()["verdict"] == "violated" and "height: 39 → 40" in str(result.verbose())
 

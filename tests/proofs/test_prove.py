@@ -14,13 +14,18 @@ from spectrace.proofs.smt.induction import Induction
 from spectrace.proofs.smt.unbounded.induction import Unbounded
 
 
+def choose_proof(args):
+    """These tests are about the proof of one instance, unless they ask for any size."""
+    return [] if "--unbounded" in args else ["--instance-only"]
+
+
 @pytest.fixture
 def prove(cli):
     """`prove` without child processes: forking the large test process costs more than a small
     proof.  `test_induction`
     covers every verdict with child processes.
     """
-    return lambda *args: cli("prove", *args, "--jobs", 1)
+    return lambda *args: cli("prove", *args, "--jobs", 1, *choose_proof(args))
 
 
 BMC = {
@@ -47,7 +52,7 @@ def test_bmc(cli, case):
     if "--method" not in args:
         args = [*args, "--method", "bmc"]
     assert cli("prove", *args).code == code
-    result = cli("prove", *args, "--json")
+    result = cli("prove", *args, "--json", *choose_proof(args))
     assert (result.code, result.err) == (code, "")
     if "error" not in result.json:
         assert result.json["method"] == "bmc"
@@ -100,7 +105,7 @@ INDUCTION = {
 def test_induction(cli, prove, case):
     args, code = INDUCTION[case]
     assert prove(*args).code == code
-    result = cli("prove", *args, "--json")
+    result = cli("prove", *args, "--json", *choose_proof(args))
     assert (result.code, result.err) == (code, "")
     if "error" not in result.json:
         assert {
@@ -143,7 +148,7 @@ def test_a_failed_proof_lists_what_is_refuted_and_ends_with_a_location(prove, mo
 
 @pytest.mark.slow
 def test_a_counterexample_to_induction(cli, prove):
-    result = cli("prove", "lock.spec", "--json").json
+    result = cli("prove", "lock.spec", "--instance-only", "--json").json
     assert (result["verdict"], result["trace"]) == ("not_inductive", None)
     assert result["cti"]["reachable"] is False and result["cti"]["minimal"]
     assert len(result["cti"]["trace"]) == 2
@@ -438,7 +443,7 @@ def test_an_interrupt_is_reported(cli, monkeypatch):
         raise KeyboardInterrupt
 
     monkeypatch.setattr("spectrace.proofs.commands.prove.prove", interrupted)
-    result = cli("prove", "two_phase_commit")
+    result = cli("prove", "two_phase_commit", "--instance-only")
     assert (result.code, result.out, result.err) == (130, "", "error: interrupted\n")
 
 

@@ -131,7 +131,9 @@ class Drawn:
         return folder / "M.tla"
 
     def prove(self, path: Path, audit: bool | float) -> Any:
-        return spectrace.prove(path, jobs=1, max_states=500, audit=audit, **self.mode)
+        return spectrace.prove(
+            path, jobs=1, max_states=500, audit=audit, **{"unbounded": False} | self.mode
+        )
 
 
 def is_noticed(folder: Path, seed: int, audit: bool | float = False) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 
 from spectrace.core.interface.runtime import Budget
+from spectrace.core.interface.tla import TlaReport
 from spectrace.proofs.options import ProveArguments
 from spectrace.proofs.strategy import Searched
 from spectrace.proofs.tla.api import Attempt, Prover, Request, finish_proof, prove_module
@@ -17,7 +18,8 @@ class ProvableModule:
     request: Request
     prover: Prover
     budget: Budget | None
-    _attempts: dict[int, Attempt] = field(default_factory=dict)  # by the id of the result
+    # By the id of a result: its attempt, and its counterexample before the search after the proof.
+    _attempts: dict[int, tuple[Attempt, TlaReport | None]] = field(default_factory=dict)
 
     @property
     def has_lemmas(self) -> bool:
@@ -29,14 +31,19 @@ class ProvableModule:
     def prove(self, options: ProveArguments) -> TlaProof:
         request = replace(self.request, options=options)
         attempt, result = prove_module(request, self.prover, self.budget)
-        self._attempts[id(result)] = attempt
+        self._attempts[id(result)] = attempt, result.counterexample
         if result.has_claim:
             search_unproved(request.opened, result)
         return result
 
     def finish(self, result: TlaProof) -> None:
         """Asks cvc5, and writes the files."""
-        if attempt := self._attempts.get(id(result)):
-            options = replace(attempt.request.options, time_limit=self.request.options.time_limit)
-            attempt.request = replace(attempt.request, options=options)
-            finish_proof(attempt, result, self.prover)
+        if id(result) not in self._attempts:
+            return
+        attempt, refuting = self._attempts[id(result)]
+        options = replace(attempt.request.options, time_limit=self.request.options.time_limit)
+        attempt.request = replace(attempt.request, options=options)
+        # A proof of safety is worth keeping, even if the module can deadlock.
+        shown, result.counterexample = result.counterexample, refuting
+        finish_proof(attempt, result, self.prover)
+        result.counterexample = shown

@@ -17,7 +17,8 @@ attempts, the cheapest first:
    are comments such as `# A uses B, C` in the spec;
 2. a short call of the solver with *local totality*: maps, which are often encoded as relations, are
    known to have a value only at the constants of the case;
-3. matching with other seeds for a hint, with the shorter lemmas, and deeper, if need be in a
+3. the clauses of matching with the solver's own settings, which also finds instances in models;
+   matching with other seeds for a hint, with the shorter lemmas, and deeper, if need be in a
    `second` encoding with integers; then an instance of small sizes, which may refute the query or
    tell which lemmas it needs (small.py);
 4. matching for each conjunct of the goal, with more time and with other seeds, and *grounding*,
@@ -57,7 +58,7 @@ from spectrace.proofs.smt.unbounded.encoding import Encoding
 from spectrace.proofs.smt.unbounded.matching import CaseMatcher
 from spectrace.proofs.smt.unbounded.small import Small
 from spectrace.proofs.smt.unbounded.solving import grounding
-from spectrace.proofs.smt.unbounded.solving.hints import MANY_LEMMAS, THOROUGH, Attempt
+from spectrace.proofs.smt.unbounded.solving.hints import MANY_LEMMAS, Attempt
 from spectrace.proofs.smt.unbounded.strategies import (
     GROUND,
     MATCH,
@@ -78,7 +79,8 @@ FOR_SECOND = (p.INITIALLY, p.IMPLIED, p.PRESERVED, p.STEP, p.FAULT)  # alike in 
 RESTARTS_PER_SECOND = 2  # of a time-out
 EARLY_RESTARTS = 4  # with the lemmas of a hint, before the attempts with all
 MAX_RESTARTS = 40
-SEEDS = 4  # the number of random seeds to try
+SEEDS = 2  # the number of random seeds to try
+EXPORT_SEEDS = 4
 TIMEOUT = 2.0  # seconds for each attempt at a query that is exported
 
 Needed = tuple[str, ...] | None  # the lemmas that sufficed in the small instance, if that is known
@@ -316,11 +318,9 @@ class Unbounded(Encoding):
                 return "refuted"
             self._needed[query] = self.small.needed(query)
         needed = self._needed.get(query)
-        if self.numbers and needed is not None:
-            if self._run(case, Strategy(SOLVE, needed), first_timeout) == z3.unsat:
-                return "proved"
-            if self._try_matching(case, [Attempt(THOROUGH, needed)], first_timeout):
-                return "proved"
+        has_needed = self.numbers and needed is not None
+        if has_needed and self._run(case, Strategy(SOLVE, needed or ()), first_timeout) == z3.unsat:
+            return "proved"
         by_parts = Strategy(PARTS, ())
         if self.numbers and self._run(case, by_parts, timeout) == z3.unsat:
             return "proved"
@@ -485,7 +485,7 @@ class Unbounded(Encoding):
     def _is_unsat(self, formulas: list[Any]) -> bool:
         """Does the solver prove the formulas unsatisfiable in the remaining time?"""
         with suppress(TimeLimitExceeded):
-            return any(self._check(formulas, TIMEOUT, seed) == z3.unsat for seed in range(SEEDS))
+            return any(self._check(formulas, TIMEOUT, x) == z3.unsat for x in range(EXPORT_SEEDS))
         return False
 
     def _check(self, formulas: list[Any], timeout: float | None, seed: int) -> Any:
