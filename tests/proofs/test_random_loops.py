@@ -109,6 +109,7 @@ action Visit
         if k > 1
             s := s - {x}
 action Add
+    assert triple(n) != 4
     for i in Small
         n := (2 * n + (triple(n) if n > i else 1)) % 10
 step Claim: above(3) or n' > 3

@@ -20,9 +20,24 @@ from spectrace.core.spec.language.actions.variables import blank, open_sizes, wi
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed import model as m
 from spectrace.core.spec.typed.operators.table import apply
-from spectrace.core.spec.typed.traversal import Block, map_expressions, map_parts, parts, subst
+from spectrace.core.spec.typed.traversal import (
+    Block,
+    free_names,
+    map_expressions,
+    map_parts,
+    parts,
+    subst,
+)
 
 Out = list[ir.Stmt]
+
+
+def _is_assertion(e: ir.Expr) -> bool:
+    """Is it a filter of one element by a condition that is evaluated once, as for an `assert`?"""
+    match e:
+        case ir.SetOf(domain=ir.Apply(op="set", args=(_,)), body=ir.Local()):
+            return e.name not in free_names(e.where)
+    return False
 
 
 class Hoisting:
@@ -52,7 +67,7 @@ class Hoisting:
         return tuple(out)
 
     def _has_loop(self, e: ir.Expr) -> bool:
-        if isinstance(e, ir.Apply | ir.Fit | ir.Let | ir.If | ir.Call):
+        if _is_assertion(e) or isinstance(e, ir.Apply | ir.Fit | ir.Let | ir.If | ir.Call):
             is_call = isinstance(e, ir.Call) and e.name in self.defs
             return is_call or any(map(self._has_loop, parts(e)))
         return isinstance(e, ir.Reduce) and e.name.startswith("turn#")
