@@ -65,3 +65,18 @@ def test_a_sum_over_keys_that_are_not_plainly_finite_is_refused():
     step = "balance := {k: amount for k in range(next)}"
     with pytest.raises(NotEncodable, match="a sum over values of type int"):
         list_unproved(ACCOUNTS.replace("STEP", step))
+
+
+SORTED = """var pending: dict[int, int] = {}
+var order: list[int] = []
+action Put(k: -2..2)
+    pending[k] = 1
+action List
+    order = sorted(pending.keys())
+invariant Listed: all(k in pending for k in order) and (len(order) < 2 or order[0] LESS order[1])
+"""
+
+
+@pytest.mark.parametrize(("less", "unproved"), [("<", set()), (">", {PRESERVED})])
+def test_the_integer_keys_of_a_dictionary_are_sorted(less, unproved):
+    assert list_unproved(SORTED.replace("LESS", less)) == unproved

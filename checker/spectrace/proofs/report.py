@@ -492,7 +492,7 @@ def _format_cti(proof: Proof, has_searched: bool) -> text.Lines:
         lines.append(Text(sizes))
     steps = text.format_trace(proof.cti_instance, trace, heading)
     steps = mark_variables(steps, list_marked(proof))
-    if proof.original and proof.relevant:
+    if proof.original and (proof.relevant or proof.artefact):
         declared = proof.original.model.vars
         steps = [line for line in steps if not _is_added_variable(line.plain, declared)]
     return lines + steps + explain_cti(proof, has_searched)

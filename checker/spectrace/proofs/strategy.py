@@ -19,8 +19,8 @@ from spectrace.proofs.result import ProofOutcome
 from spectrace.proofs.smt.work import WorkAccount
 
 # The work of a search for lemmas that no flag has asked for, in the units of smt/work.py.
-ANY_SIZE_WORK = 35_000_000
-INSTANCE_WORK = 6_000_000
+ANY_SIZE_WORK = 32_000_000
+INSTANCE_WORK = 5_000_000
 REFUSAL = "this cannot be proved for any size: "
 
 

@@ -15,6 +15,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import Any, NamedTuple
 
 import z3
@@ -162,14 +163,17 @@ def sort_set(theory: Theory, members: Members) -> SymbolicSequence:
     """Returns a set of numbers as an ascending sequence.
 
     `item(k)` is the k-th smallest element, and `rank` is its inverse. An infinite set cannot be
-    sorted, so the axioms apply only if all elements are within the range of their type.
+    sorted, so the elements must be stored, or else the axioms apply only if all are within the
+    range of their type.
     """
-    if not isinstance(members.elem, types.Int) or any(
-        end is None for end in theory.bounds(members.elem)
-    ):
+    least, most = (
+        theory.bounds(members.elem) if isinstance(members.elem, types.Int) else (None,) * 2
+    )
+    has_range = least is not None and most is not None
+    if not (has_range or theory.sums.are_few(members.elem, partial(theory.contains, members))):
         raise NotEncodable(
             f"`sorted` of a set of {types.show(members.elem)}",
-            "only a sequence, or a set of numbers from a range, can be sorted",
+            "only a sequence, or numbers that are stored or from a range, can be sorted",
         )
     x, i, j = (fresh_const(POSITION, name) for name in "xij")
     is_member = theory.contains(members, Term(x)).pos
@@ -178,8 +182,8 @@ def sort_set(theory: Theory, members: Members) -> SymbolicSequence:
     item = family.function("item")
     rank = family.function("rank")
     length = family.function("length", 0)()
-    least, most = theory.bounds(members.elem)
-    family.axiom([], [finite], length >= 0, z3.Or(length == 0, length <= most - least + 1))
+    limits = [z3.Or(length == 0, length <= most - least + 1)] if has_range else []
+    family.axiom([], [finite], length >= 0, *limits)
     family.axiom([x], [finite, is_member], rank(x) >= 0, rank(x) < length, item(rank(x)) == x)
     family.axiom(
         [i],

@@ -218,7 +218,7 @@ class Sums:
         if total := theory.add_listed(elem, selects, weight):
             return total
         if not (
-            is_bounded or is_finite(theory, elem) or (is_bounded := self._are_few(elem, selects))
+            is_bounded or is_finite(theory, elem) or (is_bounded := self.are_few(elem, selects))
         ):
             raise NotEncodable(
                 f"a sum over values of type {types.show(elem)}",
@@ -255,7 +255,7 @@ class Sums:
                 totals.append(self._name_excess(every(xs, implies(is_added, fits)).pos))
         return reduce(theory.plus, totals)
 
-    def _are_few(self, elem: types.Type, selects: Callable[[Value], Formula]) -> bool:
+    def are_few(self, elem: types.Type, selects: Callable[[Value], Formula]) -> bool:
         """Is a number selected only if it is in a stored set or dictionary, or equals some term?
 
         Each of these atoms is true of finitely many numbers, also where a step is undefined.
