@@ -37,7 +37,9 @@ def test_simulate_and_prove_take_faults(cli: Command) -> None:
     assert cli("simulate", "two_phase_commit", "--faults", "stop(TM)", "--seed", 1).code == 11
     assert (
         "under stop(RM) <= 1"
-        in cli("prove", "two_phase_commit", "--faults", "stop(RM)", "--jobs", 1).out
+        in cli(
+            "prove", "two_phase_commit", "--faults", "stop(RM)", "--instance-only", "--jobs", 1
+        ).out
     )
 
 

@@ -91,7 +91,7 @@ def test_commands_print_what_the_page_shows(
         commands += 1
     assert commands >= (2 if page.parent.name == "cookbook" else 1)
     if page.stem == "prove":
-        assert commands == 7
+        assert commands == 5
         assert (tmp_path / "proof").is_dir()
 
 

@@ -47,7 +47,8 @@ def test_the_verdict_is_unknown_as_in_check(cli, spec, command):
 
 
 @pytest.mark.parametrize(
-    ("module", "flags"), [("induction", []), ("unbounded.induction", ["--unbounded"])]
+    ("module", "flags"),
+    [("induction", ["--instance-only"]), ("unbounded.induction", ["--unbounded"])],
 )
 def test_a_proof_goes_on_if_the_solver_cannot_tell(cli, spec, monkeypatch, module, flags):
     from spectrace.proofs.smt.timeouts import check

@@ -71,7 +71,7 @@ COMMANDS = [
     "weaken {}.spec",
     "weaken Lamp.tla --config {}.cfg",
     "tlc -config {}.cfg Lamp.tla",
-    "prove {}.spec",
+    "prove {}.spec --instance-only",
     "validate whole.spec {}.ndjson",
     "validate Lamp.tla {}.ndjson --config whole.cfg",
     "linearizable {}_history.ndjson",

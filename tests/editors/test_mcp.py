@@ -75,7 +75,7 @@ def test_tools() -> None:
                 t.input_schema["additionalProperties"] is False
                 for t in (await client.list_tools()).tools
             )
-            response = await ask("prove", spec="two_phase_commit", sizes={"RM": 2})
+            response = await ask("prove", spec="two_phase_commit", sizes={"RM": 2}, unbounded=False)
             assert "RM = 2" in response["lines"][0]
             response = await ask(
                 "scenario",

@@ -212,7 +212,9 @@ def test_output_progress_hints_and_weak_properties(tmp_path):
             weak = await agent.ask("weaken", spec=PAIRS, config=config, kinds=["comparison"])
             assert "  noticed no change: NotSeven" in weak["lines"]
             assert "  Pairs.tla:5  Next: `n < 60` with <=" in weak["lines"]
-            text = "\n".join((await agent.ask("prove", spec=PAIRS, config=config))["lines"])
+            text = "\n".join(
+                (await agent.ask("prove", spec=PAIRS, config=config, unbounded=False))["lines"]
+            )
             assert "`invariants`; or try `find_lemmas`" in text and "--" not in text
             assert "n: 5" in text.partition("1  Next")[0]
             misplaced = {"spec": "two_phase_commit", "invariants": ["Consistent"]}

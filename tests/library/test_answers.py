@@ -138,7 +138,7 @@ def copy_spec(tmp_path: Path) -> Path:
 
 @pytest.mark.slow
 def test_proofs_have_diagrams(copy_spec: Path) -> None:
-    step = spectrace.prove(copy_spec, jobs=1)
+    step = spectrace.prove(copy_spec, jobs=1, unbounded=False)
     bounded = spectrace.prove(LOCK, method="bmc", depth=0)
     assert (
         step.verdict == "not_inductive"

@@ -32,6 +32,7 @@ KEYWORDS = {
     "explore --from": "start",
     "fmt --check": "write",
     "linearizable more": "history",
+    "prove --instance-only": "unbounded",
     "prove --invariant": "invariants",
     "export --invariant": "invariants",
     "show --as": "form",

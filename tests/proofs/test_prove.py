@@ -405,7 +405,7 @@ def test_what_was_proved_before_a_limit_is_shown(cli, monkeypatch, over, limit):
         return ask(self, q, timeout)
 
     monkeypatch.setattr(Induction, "ask", late)
-    result = cli("prove", "two_phase_commit", "--jobs", "1", *limit, "--json")
+    result = cli("prove", "two_phase_commit", "--instance-only", "--jobs", "1", *limit, "--json")
     statuses = [q["status"] for q in result.json["queries"]]
     assert result.code == 20 and statuses.count("proved") == 5 and set(statuses[5:]) == {"unknown"}
 

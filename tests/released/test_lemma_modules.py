@@ -15,7 +15,7 @@ SPECS = Path(__file__).parent / "specs"
 def test_a_lemma_module_is_used_and_can_be_checked(tmp_path: Path) -> None:
     for file in SPECS.glob("Ballot.*"):
         shutil.copy(file, tmp_path)
-    assert spectrace.prove(tmp_path / "Ballot.tla").verdict == "not_inductive"
+    assert spectrace.prove(tmp_path / "Ballot.tla", unbounded=True).verdict == "not_inductive"
 
     shutil.copytree(DATA / "lemmas", tmp_path, dirs_exist_ok=True)
     assert spectrace.prove(tmp_path / "Ballot.tla", unbounded=True).verdict == "holds"

@@ -11,6 +11,14 @@ from typing import Any
 import pytest
 import recorded
 
+# These now give a stronger result, and the former one with the changelog's `--instance-only`.
+NOW_FOR_ANY_SIZE = (
+    "spectrace prove Ballot.tla --json",
+    "spectrace prove Ballot.tla --find-lemmas",
+    "spectrace prove commit.spec -D RM=2 --json",
+    "spectrace prove login.spec --json",
+)
+
 
 @cache
 def load_recording(name: str) -> dict[str, Any]:
@@ -24,6 +32,11 @@ def load_recording(name: str) -> dict[str, Any]:
 def test_a_command_line(line: str, tmp_path: Path, ask: recorded.Ask):
     is_random = re.match(r"spectrace (simulate|drive .* --threads) ", line)
     before = load_recording("commands.json")[line]
+    if line.startswith(NOW_FOR_ANY_SIZE):
+        (tmp_path / "plain").mkdir()
+        for old, new in zip(before, ask("run_line", line, tmp_path / "plain"), strict=True):
+            assert new["exit"] == (0 if old["exit"] == 15 else old["exit"])
+        line = line.replace("spectrace prove ", "spectrace prove --instance-only ")
     _compare(before, ask("run_line", line, tmp_path), recorded.RANDOM_KEYS if is_random else set())
 
 

@@ -166,7 +166,7 @@ class ProofResult(ProofOutcome):
             "internal_errors": self.internal_errors,
             "not_checked": self.not_checked_data(),
         }
-        if not self.options.unbounded:
+        if self.options.is_plain or not self.options.unbounded:
             data["faults"] = text.format_faults(instance)
             data["bound"] = text.format_bound(instance)
         return data
