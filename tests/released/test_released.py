@@ -16,7 +16,9 @@ NOW_FOR_ANY_SIZE = (
     "spectrace prove Ballot.tla --json",
     "spectrace prove Ballot.tla --find-lemmas",
     "spectrace prove commit.spec -D RM=2 --json",
+    "spectrace prove commit.spec -D RM=2 --find-lemmas --write",
     "spectrace prove login.spec --json",
+    "spectrace prove tally.spec --json",
 )
 
 
