@@ -128,6 +128,11 @@ def test_a_lemma_for_one_instance_still_proves_that(prove):
     assert f"{FALLBACK} (`--unbounded` shows more): violated: Some" in out
 
 
+def test_so_does_a_lemma_that_is_undefined_at_another_size(prove):
+    code, out = prove(COUNTER + "invariant Natural: x >= 0\nlemma Share: x // top <= 1\n")
+    assert code == 0 and THIS_INSTANCE in out and "division by zero" in out
+
+
 def test_an_initial_value_that_fits_only_some_sizes(prove):
     spec = COUNTER.replace("x: int = 0", "x: 0..top = 1") + "invariant Some: x >= 1\n"
     code, out = prove(spec)

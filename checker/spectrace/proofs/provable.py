@@ -14,7 +14,7 @@ from spectrace.proofs.induction import encoding_in_time
 from spectrace.proofs.lemmas import saving
 from spectrace.proofs.lemmas.result import VIOLATED, FoundLemmas
 from spectrace.proofs.loading import load_for_proof, load_without_lemmas, refuse_changed_forgery
-from spectrace.proofs.options import ProveArguments, validate_claims
+from spectrace.proofs.options import ProveArguments
 from spectrace.proofs.proof import make_unencoded_proof
 from spectrace.proofs.request import bind_instance, settings_of
 from spectrace.proofs.result import Inductive
@@ -64,7 +64,6 @@ class ProvableSpec:
         settings = replace(settings_of(options), deadlock=options.deadlock)
         with encoding_in_time(settings):
             instance = bind_instance(options)
-            validate_claims(options.only, instance)
             if instance.model.source.lemmas:  # its ghosts would multiply the states
                 instance = bind(load_without_lemmas(instance.model), instance.name, instance.sizes)
         failure, is_exhaustive = search_briefly(instance, settings, compiles)

@@ -340,7 +340,8 @@ class Inductive(ProofResult):
         proof = self.proof
         if not proof.counterexample:
             return bool(self._hang or proof.is_part_proved)
-        is_lemma = proof.counterexample.result.property in proof.plan.lemmas
+        result = proof.counterexample.result  # the message of an error begins with its property
+        is_lemma = (result.property or result.message.partition(":")[0]) in proof.plan.lemmas
         return not is_lemma or proof.counterexample.instance.sizes == proof.instance.sizes
 
     @property

@@ -49,7 +49,7 @@ def prove_best[R: ProofOutcome](spec: Provable[R], options: ProveArguments) -> R
     if options.is_plain and not (spec.has_lemmas or options.only or options.find_lemmas):
         options = replace(options, find_lemmas=True, lemma_work=WorkAccount(ANY_SIZE_WORK))
     # Written lemmas mostly belong to a correct spec, which would only wait for the compiler.
-    if options.is_plain or options.find_lemmas:
+    if (options.is_plain or options.find_lemmas) and not options.only:
         searched = spec.search(options, compiles=options.find_lemmas)
         if searched.failure is not None:
             return searched.failure

@@ -45,7 +45,7 @@ if TYPE_CHECKING:
     # The text of a spec
     from spectrace.core.spec.language import syntax
     from spectrace.core.spec.language.actions import frames
-    from spectrace.core.spec.language.actions.loops import NOT_ENDED
+    from spectrace.core.spec.language.actions.loops import MAX_ROUNDS, NOT_ENDED
     from spectrace.core.spec.language.format import format_text
     from spectrace.core.spec.language.load import Phrases, load_model
     from spectrace.core.spec.language.model_cache import model_of as model_of_source

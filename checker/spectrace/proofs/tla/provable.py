@@ -18,8 +18,8 @@ class ProvableModule:
     request: Request
     prover: Prover
     budget: Budget | None
-    # By the id of a result: its attempt, and its counterexample before the search after the proof.
-    _attempts: dict[int, tuple[Attempt, TlaReport | None]] = field(default_factory=dict)
+    # Each result with its attempt, and with its counterexample before the search after the proof.
+    _proofs: list[tuple[TlaProof, Attempt, TlaReport | None]] = field(default_factory=list)
 
     @property
     def has_lemmas(self) -> bool:
@@ -31,19 +31,17 @@ class ProvableModule:
     def prove(self, options: ProveArguments) -> TlaProof:
         request = replace(self.request, options=options)
         attempt, result = prove_module(request, self.prover, self.budget)
-        self._attempts[id(result)] = attempt, result.counterexample
+        self._proofs.append((result, attempt, result.counterexample))
         if result.has_claim:
             search_unproved(request.opened, result)
         return result
 
     def finish(self, result: TlaProof) -> None:
         """Asks cvc5, and writes the files."""
-        if id(result) not in self._attempts:
-            return
-        attempt, refuting = self._attempts[id(result)]
-        options = replace(attempt.request.options, time_limit=self.request.options.time_limit)
-        attempt.request = replace(attempt.request, options=options)
-        # A proof of safety is worth keeping, even if the module can deadlock.
-        shown, result.counterexample = result.counterexample, refuting
-        finish_proof(attempt, result, self.prover)
-        result.counterexample = shown
+        for _, attempt, refuting in (x for x in self._proofs if x[0] is result):
+            options = replace(attempt.request.options, time_limit=self.request.options.time_limit)
+            attempt.request = replace(attempt.request, options=options)
+            # A proof of safety is worth keeping, even if the module can deadlock.
+            shown, result.counterexample = result.counterexample, refuting
+            finish_proof(attempt, result, self.prover)
+            result.counterexample = shown
