@@ -120,6 +120,7 @@ def test_written_lemmas_are_not_completed_unasked(prove):
 def test_a_violation_at_another_size_is_the_verdict(prove):
     code, out = prove(COUNTER + "invariant Below: x < top or x > 0\n")
     assert code == 12 and "at top = 0" in out and "assume top >= 1" in out
+    assert "use --instance-only" in out
 
 
 def test_a_lemma_for_one_instance_still_proves_that(prove):
@@ -131,6 +132,12 @@ def test_a_lemma_for_one_instance_still_proves_that(prove):
 def test_so_does_a_lemma_that_is_undefined_at_another_size(prove):
     code, out = prove(COUNTER + "invariant Natural: x >= 0\nlemma Share: x // top <= 1\n")
     assert code == 0 and THIS_INSTANCE in out and "division by zero" in out
+
+
+def test_a_spec_that_relies_on_its_bound_is_proved_within_it(prove):
+    spec = "protocol p\nvar x: int = 0\naction Up\n    x += 1\ninvariant Small: x <= 2\n"
+    code, out = prove(spec + "lemma Natural: x >= 0\ninstance few: bound x <= 2\n")
+    assert code == 0 and "Small fails only outside the bound" in out
 
 
 def test_an_initial_value_that_fits_only_some_sizes(prove):

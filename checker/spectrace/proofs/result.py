@@ -37,6 +37,8 @@ if TYPE_CHECKING:
     from spectrace.proofs.lemmas.result import FoundLemmas
     from spectrace.proofs.proof import Proof
 
+OTHER_SIZES = "this is not at the given sizes: assume more of the sizes, or use --instance-only"
+
 
 def withhold_pass(result: JudgedResult, lines: text.Lines) -> text.Lines:
     """Puts `unknown` above the verdict of a report, if a gap rules out its pass."""
@@ -69,8 +71,10 @@ class ProofOutcome(JudgedResult):
         """Takes over what the user should know of the failed proof for any size."""
         self.not_for_any_size = str(general.lines()[1])
 
-    def list_fallback(self, has_searched: bool) -> list[str]:
-        """The lines that say why the verdict is only about the instance."""
+    def describe_choice(self, has_searched: bool, is_at_other_sizes: bool) -> list[str]:
+        """The lines that say why the verdict is only about the instance, or not about it."""
+        if is_at_other_sizes:
+            return [OTHER_SIZES]
         if not self.not_for_any_size or self.is_final:
             return []
         flags = "--unbounded" + " --find-lemmas" * has_searched
@@ -342,7 +346,19 @@ class Inductive(ProofResult):
             return bool(self._hang or proof.is_part_proved)
         result = proof.counterexample.result  # the message of an error begins with its property
         is_lemma = (result.property or result.message.partition(":")[0]) in proof.plan.lemmas
-        return not is_lemma or proof.counterexample.instance.sizes == proof.instance.sizes
+        return not (is_lemma and self.is_at_other_sizes)
+
+    @property
+    def is_at_other_sizes(self) -> bool:
+        """Has the plain command found a counterexample, but not in the given instance?"""
+        found = self.proof.counterexample
+        is_general = self.options.is_plain and self.options.unbounded
+        return bool(is_general and found and found.instance.sizes != self._instance.sizes)
+
+    def stand_in_for(self, general: Inductive) -> None:
+        super().stand_in_for(general)
+        if artefact := general.proof.artefact:  # without its advice, which this proof has followed
+            self.not_for_any_size = artefact.partition(";")[0]
 
     @property
     def needs_instance(self) -> bool:
@@ -396,7 +412,7 @@ class Inductive(ProofResult):
         cost = self._format_cost(queries, proof.seconds["encode"], proof.seconds["solve"], verbose)
         cost[1:1] = self.confirmation.list_lines(verbose) if self.confirmation else ()
         search = self.lemma_search
-        cost[:0] = self.list_fallback(self.options.find_lemmas)
+        cost[:0] = self.describe_choice(self.options.find_lemmas, self.is_at_other_sizes)
         lemmas = lemma_report.format_report(search, verbose) if search else None
         if search and self.options.lemma_work and search.is_final and not search.lemmas:
             lemmas = None  # nobody has asked for the search, and it has nothing to add

@@ -136,6 +136,7 @@ class TlaProof(ProofOutcome):
     def stand_in_for(self, general: TlaProof) -> None:
         super().stand_in_for(general)
         self.missing_assumptions = general.missing_assumptions
+        self.not_for_any_size += ", beyond the configuration" * general.is_beyond_configuration
 
     def mark_interrupted(self) -> None:
         self.translated.mark_interrupted()
@@ -270,7 +271,8 @@ class TlaProof(ProofOutcome):
         if self.lemma_file:
             conditions.append(f"with the lemmas in {self.lemma_file}")
         yield from text.join_lines(conditions, verbose or self.provisional is not Verdict.HOLDS)
-        yield from self.list_fallback(self.translated.options.find_lemmas)
+        is_elsewhere = getattr(self.translated, "is_at_other_sizes", False) and self.is_final
+        yield from self.describe_choice(self.translated.options.find_lemmas, is_elsewhere)
         if self.exit == Exit.INTERRUPTED:
             yield f"stopped by {text.name_stop_cause(StopCause.INTERRUPT)}"
         if self.provisional is Verdict.UNKNOWN and isinstance(self.translated, Inductive):
