@@ -87,6 +87,8 @@ single process Counter
         ticks += 1
 instance one:
 """
-    assert "range of `ticks`" in name_blocking_range(spectrace.prove(spec, deadlock=False).proof)
+    assert "range of `ticks`" in name_blocking_range(
+        spectrace.prove(spec, unbounded=False, deadlock=False).proof
+    )
     spec = spec.replace("0..1", "int").replace("instance", "invariant One: ticks <= 1\ninstance")
     assert not name_blocking_range(spectrace.prove(spec, unbounded=True, deadlock=False).proof)

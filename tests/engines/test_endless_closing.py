@@ -111,9 +111,9 @@ def test_a_replay_judges_a_cycle_on_new_connections(cli, tmp_path):
 @pytest.mark.slow
 def test_a_proof_of_the_instance_names_its_remedy_at_once(cli):
     spec = SPECS / "impatient.spec"
-    refused = cli("prove", spec, "-i", "fixed")
+    refused = cli("prove", spec, "-i", "fixed", "--instance-only")
     assert refused.code == 20 and "--unbounded covers any number" in refused.err
-    assert cli("prove", spec, "-i", "fixed", "--unbounded", "--jobs", 1).code == 0
+    assert cli("prove", spec, "-i", "fixed", "--jobs", 1).code == 0
     assert cli("prove", spec, "-i", "flawed", "--jobs", 1).code == 12
 
 

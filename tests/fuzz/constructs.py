@@ -112,6 +112,7 @@ OTHER_FLAGS = {  # those of `check` and `prove` that no mode stands for
     "--no-early-liveness": "they start by the clock; tests/tla/test_early_liveness.py draws specs",
     "--write": "it stores the lemmas of --find-lemmas, and changes no verdict",
     "--strict": "it changes only the exit code",
+    "--instance-only": "each trial of `prove` without --unbounded has it",
     "--only": "it proves a part, and so gives no verdict",
     "--cvc5": "it repeats the queries of a finished proof; proofs/test_second_solver.py draws some",
     "--html": OUTPUT,

@@ -44,7 +44,7 @@ def verify_proof(run: Run) -> None:
 
 def _options(run: Run, deadlock: bool) -> dict[str, object]:
     options = {"method": run.trial.command, "deadlock": deadlock, "time_limit": SECONDS}
-    options["max_memory"] = 1 << 30
+    options |= {"max_memory": 1 << 30, "unbounded": False}
     options["jobs"] = 2 if "jobs" in run.modes else 1
     if run.trial.command == "bmc":
         options["depth"] = BMC_DEPTH
