@@ -17,7 +17,7 @@ from fuzz.composed.specs import LEMMAS
 from fuzz.diagrams import compare_diagrams
 from fuzz.product import Finding, Outcome
 
-PROOF = {"time_limit": 5.0, "jobs": 1, "max_memory": 1 << 30}
+PROOF = {"unbounded": False, "time_limit": 5.0, "jobs": 1, "max_memory": 1 << 30}
 SMALLEST = {f"core.spec.typed.capacities.FIRST_{x}": 1 for x in ("ELEMENTS", "MAGNITUDE", "DEPTH")}
 LATE_GUARD = r"[:+-]= .*\n(?: +(?! |action|on ).*\n)*? +(require|choose) "
 DECIDED = ("holds", *FAILURES)
