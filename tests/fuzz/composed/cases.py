@@ -41,7 +41,7 @@ COMPARISONS = {
     "machine code": (spectrace.check, {"symmetry": False}),
     "bmc": (spectrace.prove, {"method": "bmc", "depth": 3, **PROOF}),
     "induction": (spectrace.prove, PROOF),
-    "any size": (spectrace.prove, {"unbounded": True, **PROOF}),
+    "any size": (spectrace.prove, PROOF | {"unbounded": True}),
     **LAWS,
 }
 LOW_THRESHOLDS = {
