@@ -322,7 +322,7 @@ def test_a_part_of_docker_goes_on_in_the_next_file():
     Path("c.log.1").write_text(wrap("x" * 16_384) + "\n")
     Path("c.log").write_text(wrap(" free=1\n") + "\n")
     found = spectrace.extract("rules.toml", ["c.log", "c.log.1"])
-    assert [x["at"] for x in found.events] == ["c.log:1"] and not found.not_checked
+    assert [x["at"] for x in found.events] == ["c.log.1:1"] and not found.not_checked
 
 
 @pytest.mark.verdict

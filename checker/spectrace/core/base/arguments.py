@@ -37,7 +37,7 @@ from spectrace.core.base.outputs import guard_outputs
 from spectrace.core.base.parameters import REQUIRED, Parameters, SpelledOut
 from spectrace.core.base.thread_stack import with_deep_stack
 
-LOG_ENCODING: ContextVar[str | None] = ContextVar("log_encoding", default=None)
+LOG_ENCODING: ContextVar[dict[str, str] | None] = ContextVar("log_encoding", default=None)
 
 MAX_COUNT = 1 << 62  # more than any count in a run reaches
 MAX_SECONDS = 1e9  # cap on times, so that they fit into timers
@@ -78,16 +78,25 @@ def is_strict_test() -> bool:
 
 @contextmanager
 def _reading_logs(encoding: str | None) -> Iterator[None]:
-    if encoding is not None and not is_encoding(encoding):
-        raise UsageError(f"`{encoding}` is not an encoding", "for example latin-1 or cp1252")
-    token = LOG_ENCODING.set(encoding or LOG_ENCODING.get())
+    items = [] if encoding is None else [x.rpartition("=") for x in encoding.split(",")]
+    given = check_encodings({files: name for files, _, name in items})
+    token = LOG_ENCODING.set(given or LOG_ENCODING.get())
     try:
         yield
     finally:
         LOG_ENCODING.reset(token)
 
 
-def is_encoding(name: str) -> bool:
+def check_encodings(given: str | dict[str, str]) -> dict[str, str]:
+    """The encodings by patterns of file names, where "" stands for all. Raises UsageError."""
+    encodings = {"": given} if isinstance(given, str) else given
+    for name in encodings.values():
+        if not _is_encoding(name):
+            raise UsageError(f"`{name}` is not an encoding", "for example latin-1 or cp1252")
+    return encodings
+
+
+def _is_encoding(name: str) -> bool:
     try:
         return "a\n".encode(name).decode(name, "surrogateescape") == "a\n"
     except LookupError, ValueError:

@@ -46,6 +46,7 @@ from spectrace.logs.events.binding import Binding, OrderSection
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.regex import limit_search_time
 from spectrace.logs.files import otlp
+from spectrace.logs.files.encodings import Encodings
 from spectrace.logs.files.following import FollowedLog, is_stdin_ndjson
 from spectrace.logs.files.lines import Log, json_text
 from spectrace.logs.files.output import validate_output_path
@@ -233,6 +234,7 @@ def _validate(options: ValidateOptions) -> Validated:
     if options.per:
         options.spec.require_model("--per")
     traces = options.traces
+    Encodings.from_option().check_shared(traces)
     if options.follow:
         if len(traces) > 1:
             raise UsageError("--follow takes one file, or `-`")

@@ -30,10 +30,12 @@ import os
 import re
 from collections import defaultdict, deque
 from collections.abc import Iterator
+from contextlib import suppress
+from copy import deepcopy
 from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
-from itertools import chain, pairwise
+from itertools import chain, pairwise, permutations
 from math import inf, nextafter
 from pathlib import Path
 from typing import Any
@@ -41,24 +43,33 @@ from typing import Any
 from spectrace.core.interface.errors import UsageError, describe_error
 from spectrace.core.interface.machine import WrittenFloat
 from spectrace.core.interface.reports import escape_controls
+from spectrace.logs.events.cut_lines import RotatedLines, WholeLine
 from spectrace.logs.events.expression_errors import ExpressionError
 from spectrace.logs.events.expressions import MISSING, key_of
 from spectrace.logs.events.extract_report import ExtractionReport
 from spectrace.logs.events.extract_rules import ExtractionRule, ExtractionRules, widen_groups
 from spectrace.logs.events.line_groups import (
     ANY_LETTER,
+    COLOUR,
     JOINING_MARK,
     LineGroups,
     PlainLine,
     TextRecord,
     TextRecords,
     as_text,
+    join_document,
     lookup,
 )
 from spectrace.logs.events.loss_notices import PROBLEM
 from spectrace.logs.events.mismatch import NoLineMatches
 from spectrace.logs.events.regex import WATCHDOG, TooCostly, limit_search_time
-from spectrace.logs.events.rotation import LogFile, group_by_name, group_by_time, list_doubts
+from spectrace.logs.events.rotation import (
+    MAX_OVERLAP,
+    LogFile,
+    group_by_name,
+    group_by_time,
+    list_doubts,
+)
 from spectrace.logs.files.encodings import (
     DAMAGED,
     UNDECODED,
@@ -73,7 +84,7 @@ from spectrace.logs.files.times import DAY, FIRST_DATE, MAX_JITTER, ZONE_NAME, t
 CAUSAL = ("vc", "mid")  # vector clock and message id: the fields that order events without times
 SEVERE_LEVEL = re.compile(r"\b(WARN(ING)?|ERROR|CRITICAL|FATAL|warn(ing)?|error)\b")
 REPEATED = re.compile(r"message repeated \d+ times: \[ ?(.*)\]")  # by rsyslog
-REMEDY = 'name the encoding in the rules, as in `encoding = "cp1252"`'
+FOREIGN_KEY = "logs with an event that needs a key which only another log has learned"
 STAMP_LENGTH = 6  # so many first characters change seldom from line to line
 FRACTION = re.compile(r"(?:^(?=\d+[.,]\d+$)|:)\d+[.,](\d+)")  # of a second
 
@@ -105,6 +116,7 @@ def extract_events(
     """
     report = report or ExtractionReport(rules)
     names = _log_names(paths)
+    rules.encoding.check_shared(paths)
     with limit_search_time():
         # Standard input is copied to the disk, since a log may be read twice.
         stdin = Log("-") if "-" in map(str, paths) else None
@@ -117,6 +129,9 @@ def extract_events(
             report.clear()
             readers = [_LogReader(rules, files, report, stdin) for files in by_time]
             logs = [reader.read() for reader in readers]
+        _list_halves(readers, report)
+        for reader in readers:
+            reader.note_foreign_keys([x for x in readers if x is not reader])
         for subject, place in report.notices.list_losses():
             report.note(subject, PROBLEM, place)
         are_dated = _complete_dates(logs, report)
@@ -159,6 +174,18 @@ def extract_events(
     yield header
     for i, event in enumerate(_merge(logs), 2):
         yield {"i": i, **event.fields}
+
+
+def _list_halves(readers: list[_LogReader], report: ExtractionReport) -> None:
+    """Lists the parts of lines that could not be joined. Raises UsageError for another bad line."""
+    halves = [place for reader in readers for place in reader.lines.halves]
+    for one, other in permutations(readers, 2):
+        halves += one.lines.list_shared_halves(other.lines)
+    for place in dict.fromkeys(halves):
+        report.note("cut", "parts of lines that a rotation may have cut", place)
+    for reader in readers:
+        for place in (x for x in reader.errors if x not in halves):
+            raise reader.errors[place]
 
 
 def _keep_times_apart(events: list[ExtractedEvent]) -> None:
@@ -322,6 +349,7 @@ class _LogReader:
         self.rules = rules
         self.files = files
         self.file = files[0]  # that is being read
+        self.lines = RotatedLines(files, self._read_file, self._parse)
         self.report = report
         self.stdin = stdin
         self.groups = LineGroups(rules)
@@ -339,55 +367,112 @@ class _LogReader:
         self.samples: dict[str, list[tuple[int, str]]] = {}  # each file's first lines
         self.was_read = True  # a rule has read the record before, which may be in another file
         self.has_other_lines = False  # that no rule matches
-        self.open_line = 0  # the number of a last line without a line end
+        # Those of lines that may be halves, which is known only when all files have been read.
+        self.errors: dict[str, UsageError] = {}
+        self._named = {file: file.read_groups(rules) for file in files}
+        self.events: list[ExtractedEvent] = []
+        self.lacks_values = False  # an event lacks a field, or a table an entry
 
     def read(self) -> list[ExtractedEvent]:
-        events: list[ExtractedEvent] = []
-        left_open: list[str] = []
+        own: dict[LogFile, list[ExtractedEvent]] = {file: [] for file in self.files}
+        events = self.events
+        for event in self._read_events():
+            events.append(event)
+            own[self.file].append(event)
         for file in self.files:
-            self.file = file
-            records = TextRecords(self.rules, left_open, file is not self.files[-1])
-            own = list(self._file_events(records))
-            # A line that the file before has begun has its time from there.
-            times = [x.time for x in own[len(left_open) :] if x.written_time is not None]
+            times = [x.time for x in own[file] if x.written_time is not None]
             file.span = (times[0], times[-1]) if times else None
-            file.has_events = len(own) > len(left_open)
-            events += own
-            left_open = records.left_open
+            file.has_events = bool(own[file])
         if events and events[-1].time > FIRST_DATE:  # the next program may count in another unit
             self.rules.times.forget_unit()
         if not events:
-            self.report.empty_logs[self.file.name] = self.has_other_lines
+            self.report.empty_logs[self.files[-1].name] = self.has_other_lines
         for subject, problem in list_doubts(self.files):
-            self.report.note(subject, problem, self.file.name)
+            self.report.note(subject, problem, self.files[-1].name)
         return events
 
-    def _file_events(self, records: TextRecords) -> Iterator[ExtractedEvent]:
-        named = self.file.read_groups(self.rules)
-        sample = self.samples[self.file.name] = []
-        self.open_line = 0
+    def note_foreign_keys(self, others: list[_LogReader]) -> None:
+        """Lists an event that depends on a key which another log has learned.
+
+        That log may be an older file of this one. A missing value would then match any. A default
+        for an unknown key is the user's choice, unless the other log ends before this one.
+        """
+        if self.lacks_values:
+            fields = {x.fields["at"]: x.fields.keys() for x in self.events}
+            for x in self._read_again(others, {}):
+                if not x.fields.keys() <= fields.get(x.fields["at"], set()):
+                    self.report.note("learned", FOREIGN_KEY, x.fields["at"])
+                    return
+        start = self.events[0].time if self.events else inf
+        older = [x for x in others if not x.events or x.events[-1].time <= start + MAX_OVERLAP]
+        before = {x.fields["at"]: x.fields | {"ts": 0} for x in self.events}
+        for x in self._read_again(older, self.tables):
+            if x.fields | {"ts": 0} != before.get(x.fields["at"]):
+                self.report.note("learned", FOREIGN_KEY, x.fields["at"])
+                return
+
+    def _read_again(self, others: list[_LogReader], own: dict[str, Any]) -> list[ExtractedEvent]:
+        """The events if the tables began with the keys of other logs, except those in `own`."""
+        again = _LogReader(self.rules, self.files, ExtractionReport(self.rules), self.stdin)
+        for name, table in (item for other in others for item in other.tables.items()):
+            again.tables[name] |= {k: v for k, v in table.items() if k not in own.get(name, ())}
+        return again.read() if any(again.tables.values()) else []
+
+    def _read_events(self) -> Iterator[ExtractedEvent]:
+        records = TextRecords(self.rules)
+        lines = self.lines
         try:
-            for record in records.read(self._text()):
+            for record in records.read(lines):
+                self.file, place = lines.locate(record.number)
                 self.report.lines += record.lines
-                context = {**self.tables, **named}
-                if not record.text.isascii() and UNDECODED.search(record.text):
-                    record = self._replace_undecoded(record, context)
-                if len(sample) < 200:
-                    sample.append((record.number, record.text))
-                yield from self._record_events(record, context)
+                try:
+                    yield from self._clean_record_events(record, place)
+                except UsageError as error:
+                    if isinstance(error, ExpressionError):
+                        error = UsageError(f"{place}: {error}", error.hint)
+                    if not (place.endswith(":1") or (lines.open and place == lines.open.place)):
+                        raise error from None
+                    self.errors[place] = error
                 WATCHDOG.pattern = ""
-            is_cut = self.open_line and self.open_line == records.last_part
-            for number in records.unfinished or [self.open_line] * bool(is_cut):
+            is_cut = lines.open_end and lines.open_end == records.last_part
+            for number in records.unfinished or [lines.count] * bool(is_cut):
                 problem = "split lines whose end is missing"
-                self.report.note("truncated", problem, f"{self.file.name}:{number}")
-        except ExpressionError as why:
-            raise UsageError(f"{self.file.name}:{records.number}: {why}", why.hint) from None
+                self.report.note("truncated", problem, lines.locate(number)[1])
         except TooCostly as why:
-            raise UsageError(
-                f"{self.file.name}:{records.number}: {self._pattern_place()}{why}"
-            ) from None
+            place = lines.locate(records.number)[1]
+            raise UsageError(f"{place}: {self._pattern_place()}{why}") from None
+        except UsageError as error:
+            raise next(iter(self.errors.values()), error) from None
         finally:
             WATCHDOG.pattern = ""
+
+    def _clean_record_events(self, record: TextRecord, place: str) -> Iterator[ExtractedEvent]:
+        if self.file.name not in self.samples:
+            self.groups.encoding = self.rules.encoding.find(self.file.path)
+        sample = self.samples.setdefault(self.file.name, [])
+        context = {**self.tables, **self._named[self.file]}
+        if not record.text.isascii() and UNDECODED.search(record.text):
+            record = self._replace_undecoded(record, context)
+        if len(sample) < 200:
+            sample.append((int(place.rpartition(":")[2]), record.text))
+        return self._record_events(record, context, place)
+
+    def _parse(self, text: str) -> WholeLine | None:
+        """A whole line has the format of the rules, and a time unless it is an event."""
+        text = COLOUR.sub("", text.rstrip("\r\n"))
+        groups = LineGroups(self.rules)
+        with suppress(ExpressionError):
+            for fields in groups.all(text, {**self.tables, **self._named[self.file]}):
+                found = self._find_rule(fields)
+                written = (
+                    self.rules.time(found[1] if found else fields) if self.rules.time else MISSING
+                )
+                if written is MISSING:
+                    return WholeLine(0, True) if found else None
+                # A reader of times remembers their format and unit.
+                time = deepcopy(self.rules.times).after(written, self.time)
+                return None if time is None else WholeLine(time, bool(found))
+        return None
 
     def _replace_undecoded(self, record: TextRecord, context: dict[str, Any]) -> TextRecord:
         """Raises UsageError unless no rule would use the line, whatever its wrong bytes mean."""
@@ -399,17 +484,20 @@ class _LogReader:
         return TextRecord(record.number, texts[0], self.groups.split(texts[0]))
 
     def _encoding_error(self, record: TextRecord) -> UsageError:
-        return encoding_error(f"{self.file.name}:{record.number}", self.rules.encoding, REMEDY)
+        place = self.lines.locate(record.number)[1]
+        return encoding_error(
+            place, self.groups.encoding, self.rules.encoding.advise(self.file.name)
+        )
 
     def _record_events(
-        self, record: TextRecord, context: dict[str, Any]
+        self, record: TextRecord, context: dict[str, Any], start: str
     ) -> Iterator[ExtractedEvent]:
         """Yields the events in a record. What is left out is counted.
 
         context: what expressions can read besides the record: the tables of `learn`, and the groups
-        from the name of the file.
+        from the name of the file. start: the place of the record.
         """
-        place = f"{self.file.name}:{record.number}"
+        place = start
         # `objects` has the groups once for each event that the record may hold, which is one unless
         # the rules have `each`. It is None if the record is not in the format of the rules.
         objects = None if record.groups is None else self.groups.objects(context | record.groups)
@@ -422,7 +510,7 @@ class _LogReader:
         is_used = is_read = False
         for number, groups in enumerate(objects or (), 1):
             if objects and len(objects) > 1:
-                place = f"{self.file.name}:{record.number}#{number}"
+                place = f"{start}#{number}"
             applicable = self._find_rule(groups, place)
             if applicable is None:
                 self.report.unmatched.add(place)
@@ -442,7 +530,8 @@ class _LogReader:
         if objects and self.groups.has_undecoded and (is_read or not self.rules.is_ascii):
             raise self._encoding_error(record)
         is_json = record.text.lstrip().startswith("{") and record.text.rstrip().endswith("}")
-        if objects and self.open_line == record.number + record.lines - 1 and not is_json:
+        is_open = self.lines.open_end == record.number + record.lines - 1
+        if objects and is_open and not is_json:
             self.report.note_open_line(place, is_used)
         if is_used and (name := self.groups.repeated_name):
             problem = f"lines with two values of `{name}`, of which the last is read"
@@ -546,6 +635,7 @@ class _LogReader:
         ]
         for table, key, value in learned:
             self.tables[table][key] = value
+            self.lacks_values |= key is MISSING or _has_missing(value)
         if not rule.give:
             return None
         if str(self.file.path) == "-" and "node" in given and given["node"] in (None, MISSING):
@@ -558,6 +648,7 @@ class _LogReader:
             self._set_time(event, fields, groups, place)
         for name, value in given.items():
             if type(value) is not str and _has_missing(value):
+                self.lacks_values = True
                 self.report.note(
                     f"without {name}",
                     f"{self.rules.place_of(rule)}: events in which `{name}` has no value",
@@ -610,21 +701,19 @@ class _LogReader:
         self.time = event.time = event.fields["ts"] = seconds
         event.written_time = written
 
-    def _text(self) -> Iterator[str]:
-        name, path = self.file.name, self.file.path
+    def _read_file(self, file: LogFile) -> Iterator[str]:
+        name, path, rules = file.name, file.path, self.rules
 
         def warn(number: int) -> None:
             self.report.note("zeros", UNREADABLE, f"{name}:{number}")
 
-        cleaner = LineCleaner(name, warn, self.rules.encoding, REMEDY)
-        newline = "" if self.rules.csv else None  # a line break may be part of a cell
+        cleaner = LineCleaner(name, warn, rules.encoding.find(path), rules.encoding.advise(name))
+        newline = "" if rules.csv else None  # a line break may be part of a cell
+        may_be_document = rules.each and rules.json and not (rules.line or rules.csv)
         try:
-            file = open_clean(self.stdin.path if self.stdin and str(path) == "-" else path, cleaner)
-            with io.TextIOWrapper(file, "utf-8", "surrogateescape", newline) as lines:
-                for number, line in enumerate(lines, 1):
-                    if not line.endswith(("\n", "\r")):
-                        self.open_line = number
-                    yield line if self.rules.csv else line.rstrip("\n")
+            data = open_clean(self.stdin.path if self.stdin and str(path) == "-" else path, cleaner)
+            with io.TextIOWrapper(data, "utf-8", "surrogateescape", newline) as lines:
+                yield from join_document(list(lines)) if may_be_document else lines
         except DAMAGED as why:
             raise UsageError(f"{path}: {describe_error(why)}") from None
 

@@ -22,6 +22,7 @@ from spectrace.core.interface.reports import (
     format_count,
     mark_intended,
     narrow_title,
+    truncate,
 )
 from spectrace.logs.events.extract_rules import ExtractionRules
 from spectrace.logs.events.loss_notices import DROPPED, LossNotices
@@ -32,7 +33,9 @@ REMEDIES = {
     "midnight": "log the dates",
     "autumn": "log the offsets",
     "rotated": "give that file too, even if it is empty",
-    "one log": "declare it if they are one log, and otherwise rename them",
+    "one log": "list them oldest first in `one_log` if they are one log, and otherwise rename them",
+    "cut": "give all files of the log, and name them in `one_log` of the rules",
+    "learned": "if they are one log, name their files in `one_log` of the rules",
     "sorted": "set `sort` in the rules",
 }
 REMEDIES |= dict.fromkeys(("zeros", "null", "joined", "truncated", "dropped"), "correct the log")
@@ -73,8 +76,10 @@ class ExtractionReport:
         if len(self.suspects) < MAX_SUSPECTS and (rule := self.rules.find_possible_rule(text)):
             declaration = narrow_title("event unreadable", re.sub(r"\d+", "N", text.strip()))
             if declaration not in self.rules.not_checked:
-                where = self.rules.place_of(rule)
-                self.suspects.setdefault(declaration, f"{place} might be an event of {where}")
+                where, shown = self.rules.place_of(rule), truncate(text.strip(), 60)
+                self.suspects.setdefault(
+                    declaration, f"{place} `{shown}` might be an event of {where}"
+                )
 
     def note(self, subject: str, problem: str, place: str) -> None:
         """Counts a problem. `subject` is the name by which `not_checked` can declare it."""
@@ -161,9 +166,11 @@ class ExtractionReport:
             if self.suspects:
                 # Any one of `declare_as` would excuse the entry, so none may be declared yet.
                 rest = {entry.declaration}.difference(self.rules.not_checked)
+                count = format_count(self.unreadable.count, "line")
+                shown = ", and ".join([*self.suspects.values()][:3])
                 entry = replace(
                     entry,
-                    reason=", and ".join([reason, *self.suspects.values()][:4]),
+                    reason=f"{shown} (not in the format of a line: {count})",
                     remedy="add its format to `line`",
                     weight=Weight.GAP,
                     declare_as=(*self.suspects, *rest),

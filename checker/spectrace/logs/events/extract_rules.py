@@ -28,6 +28,7 @@ from spectrace.core.interface.files import TomlFile, read_toml
 from spectrace.logs.events.compiler import WORDS, free_names, parse_expression
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Getter
 from spectrace.logs.events.regex import compile_pattern
+from spectrace.logs.files.encodings import Encodings
 from spectrace.logs.files.times import AnyTimeReader
 
 KEYS = (
@@ -38,6 +39,7 @@ KEYS = (
     "each",
     "sort",
     "file",
+    "one_log",
     "encoding",
     "time",
     "time_format",
@@ -107,7 +109,8 @@ class ExtractionRules:
     logfmt: list[str]  # those that are parsed as logfmt
     each: Getter | None  # the list of objects in a line, if a line has several
     file: Pattern  # for the name of a log; gives more groups
-    encoding: str | None
+    one_log: list[list[str]]  # for each declared log, the patterns of its files' names
+    encoding: Encodings
     time: Getter | None  # the time of a line as it is written; None if lines have none
     times: AnyTimeReader  # parses it
     meta: dict[str, Any]  # more fields for the header
@@ -285,6 +288,7 @@ class _RuleParser:
             logfmt,
             self.reader.read(self.text("each", "")) if "each" in self.data else None,
             self.patterns(self.text("file", "(?P<node>.*)"), "file")[0],
+            self.one_log(),
             self.encoding(),
             time,
             self.times(),
@@ -364,12 +368,22 @@ class _RuleParser:
             hint = suggest_name(name, known) or f"there are {', '.join(sorted(known))}; {quotes}"
             raise self.source.error(f"`{name}` is not a {what}", near, hint)
 
-    def encoding(self) -> str | None:
-        name = self.text("encoding", "")
-        if name and not arguments.is_encoding(name):
-            hint = "for example latin-1 or cp1252"
-            raise self.source.error(f"`{name}` is not an encoding", "encoding", hint)
-        return name or None
+    def one_log(self) -> list[list[str]]:
+        given = self.data.get("one_log", [])
+        items = given if isinstance(given, list) else [given]
+        logs = [x if isinstance(x, list) else [x] for x in items]
+        if not all(isinstance(x, str) and Path(x).parts for log in logs for x in log):
+            hint = 'for example `one_log = ["a/*.txt", ["b.log.old", "b.log"]]`'
+            raise self.source.error("`one_log` should list patterns of file names", "one_log", hint)
+        return logs
+
+    def encoding(self) -> Encodings:
+        is_table = isinstance(self.data.get("encoding"), dict)
+        given = self.texts(self.data, "encoding") if is_table else self.text("encoding", "")
+        try:
+            return Encodings(arguments.check_encodings(given or {}), is_in_rules=True)
+        except UsageError as why:
+            raise self.source.error(why.text, "encoding", why.hint) from None
 
     def times(self) -> AnyTimeReader:
         try:

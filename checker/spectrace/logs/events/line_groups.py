@@ -22,7 +22,7 @@ import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
-from itertools import accumulate, chain, islice
+from itertools import accumulate, islice
 from typing import Any
 
 import msgspec
@@ -60,6 +60,7 @@ class LineGroups:
         self.rules = rules
         self.line_patterns = [(p.match, p.pattern) for p in rules.line]
         self.reads_text = any(rule.reads_text for rule in rules.events)
+        self.encoding: str | None = None  # of the file, for the journal's bytes
         # These four describe the line that was parsed last.
         self.has_undecoded = False  # in the journal's bytes
         self.has_broken_json = False
@@ -142,7 +143,7 @@ class LineGroups:
                 self.loss = "truncated", "lines that Docker has got without a line end"
             if isinstance(text, list):  # the journal's bytes of a text with control characters
                 with suppress(TypeError, ValueError):
-                    text = bytes(text).decode(self.rules.encoding or "utf-8", "surrogateescape")
+                    text = bytes(text).decode(self.encoding or "utf-8", "surrogateescape")
                     text, count = UNDECODED.subn(ANY_LETTER, text)
                     self.has_undecoded = count > 0
             if isinstance(text, str):
@@ -225,17 +226,9 @@ class TextRecord:
 
 
 class TextRecords:
-    """The records of one file. `number`: the line that is being matched.
+    """The records of one log. `number`: the line that is being matched."""
 
-    carried: the split lines that the file before has left open. They count as the first line.
-    goes_on: another file follows, so the split lines that stay open are put into `left_open`.
-    """
-
-    def __init__(self, rules: ExtractionRules, carried: list[str], goes_on: bool) -> None:
-        self._carried = carried
-        self._first = 1 - len(carried)
-        self._goes_on = goes_on
-        self.left_open: list[str] = []
+    def __init__(self, rules: ExtractionRules) -> None:
         self.rules = rules
         self.groups = LineGroups(rules)
         self.number = 0
@@ -244,23 +237,23 @@ class TextRecords:
 
     def read(self, lines: Iterable[str]) -> Iterator[TextRecord]:
         """Yields the records in the lines of a text log. Raises TooCostly."""
-        lines = lines if self.rules.csv else self._join_container_parts(chain(self._carried, lines))
+        lines = (
+            lines if self.rules.csv else self._join_container_parts(x.rstrip("\n") for x in lines)
+        )
         lines = (
             COLOUR.sub("", x) if "\x1b" in x or "#033" in x or "u001b" in x else x for x in lines
         )
         if any(map(spans_lines, self.rules.line)):
             yield from self._matches(list(lines))
             return
-        if self.rules.each and self.rules.json and not (self.rules.line or self.rules.csv):
-            lines = _join_document(list(lines))
-        numbered: Iterable[tuple[int, str]] = enumerate(lines, self._first)
+        numbered: Iterable[tuple[int, str]] = enumerate(lines, 1)
         if self.rules.csv:
             numbered = _join_quoted_breaks(numbered, self.groups)
         elif self.rules.json and not self.rules.line:
             numbered = _join_indented_objects(iter(numbered))
-            numbered = _join_docker_parts(numbered, self.left_open if self._goes_on else None)
+            numbered = _join_docker_parts(numbered)
         for number, text in numbered:
-            self.number = max(number, 1)
+            self.number = number
             if text and not text.isspace():
                 WATCHDOG.number += 1
                 yield TextRecord(self.number, text, self.groups.split(text))
@@ -269,7 +262,7 @@ class TextRecords:
         """Moves the parts of a split line to the first one, and leaves the others empty."""
         held: list[list[str]] = []  # the pieces of each line since the first that is open
         begun: dict[str, tuple[int, list[str]]] = {}  # by the stream
-        for number, text in enumerate(lines, self._first):
+        for number, text in enumerate(lines, 1):
             if not begun and " P" not in text:
                 yield text
                 continue
@@ -285,15 +278,10 @@ class TextRecords:
             else:
                 held.append([text])
             if not begun:
-                yield from map(_join_bytes, held)
+                yield from map(join_bytes, held)
                 held = []
-        for number, pieces in begun.values():
-            if self._goes_on:
-                self.left_open.append("".join([pieces[0], "P ", *pieces[2:]]))
-                pieces.clear()
-            else:
-                self.unfinished.append(max(number, 1))
-        yield from map(_join_bytes, held)
+        self.unfinished = [number for number, _ in begun.values()]
+        yield from map(join_bytes, held)
 
     def _matches(self, lines: list[str]) -> Iterator[TextRecord]:
         """The records if a pattern spans lines. A record ends with the last line of its match."""
@@ -302,7 +290,7 @@ class TextRecords:
         patterns = [(p, spans_lines(p)) for p in self.rules.line]
         index = 0
         while index < len(lines):
-            self.number = max(index + self._first, 1)
+            self.number = index + 1
             WATCHDOG.number += 1
             record = TextRecord(self.number, lines[index], None)
             if not record.text.strip():
@@ -323,15 +311,20 @@ class TextRecords:
             index += record.lines
 
 
-def _join_bytes(pieces: list[str]) -> str:
+def join_bytes(pieces: list[str]) -> str:
     """A line may have been split within a character."""
     return "".join(pieces).encode(errors="surrogateescape").decode(errors="surrogateescape")
 
 
-def _join_document(lines: list[str]) -> list[str]:
-    """Joins all lines if they are one JSON object, however it is laid out."""
-    text = "\n".join(lines)
-    return [text] if any(lines[1:]) and _object(text) else lines
+def is_closed_object(text: str) -> bool:
+    """Does a line end a JSON object, so that nothing can be missing?"""
+    return text.rstrip() == "}" or bool(_object(text))
+
+
+def join_document(lines: list[str]) -> list[str]:
+    """Joins all lines of a file if they are one JSON object, however it is laid out."""
+    text = "".join(lines)
+    return [text] if lines[1:] and _object(text) else lines
 
 
 def _join_quoted_breaks(
@@ -349,9 +342,7 @@ def _join_quoted_breaks(
     yield from ((number, x.rstrip("\r\n")) for number, x in pending)  # the row was cut off
 
 
-def _join_docker_parts(
-    lines: Iterable[tuple[int, str]], left_open: list[str] | None
-) -> Iterator[tuple[int, str]]:
+def _join_docker_parts(lines: Iterable[tuple[int, str]]) -> Iterator[tuple[int, str]]:
     """Docker splits a line after each 16 KiB. Only the last part has a line end."""
     begun: dict[str, tuple[int, Fields]] = {}  # by the stream
     for number, text in lines:
@@ -369,10 +360,7 @@ def _join_docker_parts(
         else:
             yield number, json_text(fields)
     for number, fields in begun.values():
-        if left_open is None:
-            yield number, json_text(fields)
-        else:
-            left_open.append(json_text(fields))
+        yield number, json_text(fields)
 
 
 def _join_indented_objects(lines: Iterator[tuple[int, str]]) -> Iterator[tuple[int, str]]:

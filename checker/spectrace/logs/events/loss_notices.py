@@ -20,6 +20,7 @@ NOTICE = re.compile(
     r"|Missed \d+ (?P<kernel>kernel) messages"
     r"|messages from (?P<pid>pid \d+) due to rate-limiting|messages lost due to rate-limiting"
     r"|syslog missed \d+ messages|begins? to drop messages(?: from (?P<begun>pid \d+))?"
+    r"|(?:sendsyslog|syslogd(?:\[\d+\])?): dropped \d+ messages?"  # OpenBSD
 )
 REPEATS_LAST = re.compile(r"last message repeated|Last message '.*' repeated")  # also syslog-ng
 PROCESS_TAG = re.compile(r"\S\[\d+\]: ")  # the kernel's lines have no process id

@@ -1,6 +1,7 @@
 """Finds the files that are rotations of one log, such as `app.log.2.gz`, `app.log.1` and `app.log`.
 
-Names only propose: `app.log.8081` and `app.log.8082` may be two processes. The times decide.
+Names only propose: `app.log.8081` and `app.log.8082` may be two processes. The times decide,
+unless `one_log` of the rules does.
 """
 
 from __future__ import annotations
@@ -40,12 +41,20 @@ class LogFile:
     date: str = ""
     may_be_node: bool = False  # as `node.1` and `node.2.log` may
     is_doubtful: bool = False  # it is joined, although its name may be meant as that of a node
+    is_archived: bool = False  # its name says that a newer file exists
+    declared: tuple[int, int] | None = None  # the item of `one_log` and the pattern that match it
     span: tuple[float, float] | None = None  # the times of its first and last event, once read
     has_events: bool = False
 
     @property
     def is_current(self) -> bool:
         return self.number is None and not self.date
+
+    def is_apart_from(self, other: LogFile) -> bool:
+        """Do the numbers show that a file is missing between these?"""
+        if self.date != other.date or self.number is None or self.number >= MAX_ROTATIONS:
+            return False
+        return other.number is not None and abs(self.number - other.number) > 1
 
     def read_groups(self, rules: ExtractionRules) -> dict[str, Any]:
         """The groups that `file` matches in the shortest matching suffix of the log's path."""
@@ -91,9 +100,37 @@ def group_by_name(rules: ExtractionRules, files: list[LogFile]) -> list[list[Log
             else:
                 break
             file.number, file.date = int(match["n"]) if match["n"] else None, match["date"] or ""
+            file.is_archived = (
+                bool(is_archive and not file.date) and int(match["n"]) < MAX_ROTATIONS
+            )
             break
+        if declared := _find_declaration(rules, path):
+            key, file.declared = declared[0], declared
         logs.setdefault(key, []).append(file)
-    return [_order_by_name(x) if len(x) > 1 else _separate(x)[0] for x in logs.values()]
+    return [_order(rules, files) for files in logs.values()]
+
+
+def _find_declaration(rules: ExtractionRules, path: Path) -> tuple[int, int] | None:
+    items = enumerate(rules.one_log)
+    return next(((i, n) for i, x in items for n, glob in enumerate(x) if path.match(glob)), None)
+
+
+def _order(rules: ExtractionRules, files: list[LogFile]) -> list[LogFile]:
+    if len(files) == 1:
+        return [LogFile(x.path, x.name, x.path, is_archived=x.is_archived) for x in files]
+    if not files[0].declared:
+        return _order_by_name(files)
+    files = _order_by_name(sorted(files, key=lambda x: x.name))
+    files.sort(key=lambda x: x.declared or ())
+    # All its lines are of one node, whose name must not depend on which older files are left.
+    named = [x.log for x in files if _match_file(rules, x.log)] or [files[-1].path]
+    for file in files:
+        file.log, file.is_doubtful = min(reversed(named), key=lambda x: len(x.name)), False
+    return files
+
+
+def _has_declared_order(files: list[LogFile]) -> bool:
+    return len({x.declared for x in files} - {None}) == len(files)
 
 
 def _order_by_name(files: list[LogFile]) -> list[LogFile]:
@@ -109,15 +146,25 @@ def _separate(files: list[LogFile]) -> list[list[LogFile]]:
 
 def group_by_time(files: list[LogFile]) -> list[list[LogFile]]:
     """The logs that these files are, now that they have been read."""
-    if _follow(files) and not (files[0].may_be_node and _is_undecided(files)):
+    may_be_nodes = files[0].may_be_node and _is_undecided(files) and not files[0].declared
+    if _has_declared_order(files) or (_follow(files) and not may_be_nodes):
         return [files]
-    by_time = sorted(files, key=lambda x: x.span or ())
+    by_time = _sort_by_time(files)
     if not _is_undecided(files) and _follow(by_time):
         return [by_time]
     # If only some overlap, a clock may have been set back. `list_doubts` asks about that.
     pairs = pairwise(x for x in files if x.span)
     is_partly_rotated = files[-1].is_current and any(_follow([*pair]) for pair in pairs)
-    return [files] if is_partly_rotated else _separate(files)
+    return [files] if is_partly_rotated or files[0].declared else _separate(files)
+
+
+def _sort_by_time(files: list[LogFile]) -> list[LogFile]:
+    """A file without events may hold half a line, so it stays beside its neighbours in name."""
+    timed = sorted((x for x in files if x.span), key=lambda x: x.span or ())
+    is_reversed = timed[::-1] == [x for x in files if x.span]
+    in_order = iter(timed)
+    ordered = [next(in_order) if x.span else x for x in (files[::-1] if is_reversed else files)]
+    return sorted(ordered, key=lambda x: x is files[-1] and not x.span)
 
 
 def _follow(files: list[LogFile]) -> bool:
@@ -135,7 +182,8 @@ def _is_undecided(files: list[LogFile]) -> bool:
 
 def list_doubts(files: list[LogFile]) -> Iterator[tuple[str, str]]:
     """Yields the subject and the problem of each reason why these files may not be a whole log."""
-    if _is_undecided(files) or not _follow(files) or any(x.is_doubtful for x in files):
+    is_doubtful = _is_undecided(files) or not _follow(files) or any(x.is_doubtful for x in files)
+    if is_doubtful and not _has_declared_order(files):
         yield "one log", "files that are joined by their names alone, since their times do not tell"
     for date in dict.fromkeys(x.date for x in files):
         numbers = [x.number for x in files if x.date == date and x.number is not None]

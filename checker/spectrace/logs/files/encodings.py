@@ -10,16 +10,21 @@ from __future__ import annotations
 
 import bz2
 import codecs
+import glob
 import gzip
 import io
+import json
 import lzma
 import re
+import shlex
 import zlib
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, BinaryIO
 
-from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.errors import UsageError, arguments
 
 # by the first bytes of a file
 DECOMPRESSORS: dict[bytes, Callable[[Path], Any]] = {
@@ -48,7 +53,8 @@ NARROW_LINES = re.compile(
 )
 SWAPPED = re.compile("[\u0a00\ufffe]")  # no characters: a line feed or a mark with swapped bytes
 UNDECODED = re.compile("[\udc80-\udcff]")  # what `surrogateescape` makes of a byte
-REMEDY = "give --encoding, such as cp1252 or utf-16-le"
+CONTINUATION_BYTES = bytes(range(0x80, 0xC0))  # of a character that a rotation has cut
+CONVERT = "if it has several encodings, convert its parts with `iconv`"
 UNREADABLE = "bytes that are no text, such as zeros, are skipped; lines may be missing there"
 
 
@@ -67,9 +73,61 @@ def check_line_length(length: int, name: str, number: int) -> None:
         raise UsageError(what, "a log has one event in each line")
 
 
-def encoding_error(place: str, encoding: str | None, remedy: str = REMEDY) -> UsageError:
+@dataclass
+class Encodings:
+    """The encodings that the user has declared, in the rules of `extract` or by `--encoding`."""
+
+    by_pattern: dict[str, str]  # of file names; "" stands for all other files
+    is_in_rules: bool = False
+
+    @staticmethod
+    def from_option() -> Encodings:
+        return Encodings(arguments.LOG_ENCODING.get() or {})
+
+    def find(self, path: str | Path) -> str | None:
+        named = (x for pattern, x in self.by_pattern.items() if _matches(path, pattern))
+        return next(named, self.by_pattern.get(""))
+
+    def advise(self, name: str) -> str:
+        """How to declare the encoding of this file alone, since others may differ."""
+        pattern = glob.escape("-" if name == "<stdin>" else name)
+        if self.is_in_rules:
+            entry = f'{json.dumps(pattern, ensure_ascii=False)} = "NAME"'
+            how = f"in the rules, as in `encoding = {{ {entry} }}`"
+        else:
+            how = f"as in `--encoding {shlex.quote(f'{pattern}=NAME')}`"
+        if self.by_pattern:
+            return f"name the encoding of this file {how}"
+        return f"name its encoding {how.replace('NAME', 'cp1252')}"
+
+    def check_shared(self, paths: Sequence[str | Path]) -> None:
+        """Raises UsageError if one encoding for several files would garble one that is UTF-8."""
+        shared = self.by_pattern.get("", "utf-8")
+        for path in paths if paths[1:] and codecs.lookup(shared).name != "utf-8" else ():
+            is_named = any(_matches(path, pattern) for pattern in self.by_pattern)
+            if not is_named and Path(path).is_file() and _has_utf8_letters(Path(path)):
+                what = f"{path}: this file is valid UTF-8, which {shared} would garble"
+                others = (x for x in paths if not _has_utf8_letters(Path(x)))
+                advice = self.advise(str(next(others, "FILE"))).replace("NAME", shared)
+                raise UsageError(what, advice.replace("this file", "each file that needs it"))
+
+
+def _matches(path: str | Path, pattern: str) -> bool:
+    path = Path(path)
+    return bool(Path(pattern).parts) and (path.match(pattern) or path.absolute().match(pattern))
+
+
+def _has_utf8_letters(path: Path) -> bool:
+    with suppress(UnicodeError, *DAMAGED), _open(path) as file:
+        text = codecs.utf_8_decode(file.read().lstrip(CONTINUATION_BYTES))[0]
+        return not (text.isascii() or text.startswith("\ufeff"))
+    return False
+
+
+def encoding_error(place: str, encoding: str | None, remedy: str = "") -> UsageError:
+    remedy = remedy or Encodings.from_option().advise(place.rpartition(":")[0])
     what = f"{place}: this line is not {(encoding or 'utf-8').upper()}"
-    return UsageError(what, f"{remedy}; if it has several, convert its parts with `iconv`")
+    return UsageError(what, f"{remedy}; {CONVERT}")
 
 
 class LineCleaner:
@@ -83,7 +141,7 @@ class LineCleaner:
         name: str,
         warn: Callable[[int], object] | None,
         encoding: str | None,
-        remedy: str = REMEDY,
+        remedy: str = "",
     ) -> None:
         self._name = name
         self._warn = warn
@@ -116,7 +174,9 @@ class LineCleaner:
         if self._warn and b"\0" in lines:
             for number, line in enumerate(lines.split(b"\n"), self._number):
                 if WIDE_TEXT.search(line):
-                    raise self._error(number)
+                    error = self._error(number)
+                    hint = str(error.hint).replace("cp1252", "utf-16-le")
+                    raise UsageError(error.text, hint if number == 1 else CONVERT)
                 if b"\0" in line:
                     self._warn(number)
             lines = lines.replace(b"\0", b"")

@@ -33,7 +33,7 @@ from typing import Any, BinaryIO
 
 import msgspec
 
-from spectrace.core.interface.errors import UsageError, arguments, describe_error, not_a_file
+from spectrace.core.interface.errors import UsageError, describe_error, not_a_file
 from spectrace.core.interface.files import (
     MAX_NESTING,
     TOO_DEEP,
@@ -49,6 +49,7 @@ from spectrace.logs.files import otlp
 from spectrace.logs.files.encodings import (
     DAMAGED,
     UNREADABLE,
+    Encodings,
     LineCleaner,
     encoding_error,
     open_clean,
@@ -138,7 +139,7 @@ class Log(metaclass=_LogType):
         self.follow = False  # a `FollowedLog` then waits for more lines at its end
         self.interrupted = False  # the user has interrupted that wait
         self.flattens_otlp = True  # a line is a span, and not a whole request
-        self.encoding = arguments.LOG_ENCODING.get()
+        self.encoding = Encodings.from_option().find(name)
         # Is a line left out, whatever its wrong bytes mean? Any other line with some is refused.
         self.is_unused: Callable[[dict[str, Any]], bool] = lambda _: False
         self._has_wrong_cells = False
