@@ -4,7 +4,13 @@ from contextlib import contextmanager, nullcontext
 from unittest.mock import patch
 
 from spectrace.logs.spec.validation import SpecValidation
+from spectrace.logs.validation.request import Request
+from spectrace.logs.validation.turns import Turns
 from spectrace.logs.validation.validate import Validation
+
+
+def search_thoroughly(validation):
+    return validation._search(Request(Turns(validation), thorough=True))
 
 
 def racing():
@@ -33,10 +39,10 @@ def refuting_suspects():
     """Where the first search fails, the solver tries only its shortcut."""
     search_first = SpecValidation._search
 
-    def search_and_solve(self, thorough, *others):
-        result = search_first(self, thorough, *others)
-        if not thorough:
-            self.turns.resume_solver(10**9)
+    def search_and_solve(self, request):
+        result = search_first(self, request)
+        if not request.thorough:
+            request.turns.resume_solver(10**9)
         return result
 
     with (

@@ -26,6 +26,8 @@ from spectrace.logs.spec.supply import Supply
 from spectrace.logs.spec.validation import SpecValidation
 from spectrace.logs.validation.footprints import RefusedMessage
 
+from .searches import search_thoroughly
+
 pytestmark = pytest.mark.verdict
 SENT = "sent by this step"
 RUN_NARROWLY = SpecValidation._run_narrowly
@@ -408,7 +410,7 @@ def is_missed_leniently(result):
     lenient._method = partial(ClientSearch, lenient_until=inf)
     lenient.budget, lenient.needs_one_explanation = None, False
     with suppress(EndlessSteps):
-        found = lenient._search(thorough=True)
+        found = search_thoroughly(lenient)
         is_kept = any(isinstance(x, RefusedMessage) for x in lenient.refusals)
         return found.verdict == "reject" and not (found.search.is_partial or is_kept)
     return False

@@ -384,7 +384,7 @@ def test_a_line_takes_the_fewest_silent_steps():
 
 def test_a_rejection_needs_one_thorough_search(monkeypatch):
     search, kinds = Validation._search, []
-    monkeypatch.setattr(Validation, "_search", lambda *x: kinds.append(x[1]) or search(*x))
+    monkeypatch.setattr(Validation, "_search", lambda *x: kinds.append(x[1].thorough) or search(*x))
     lines = [line for line in write_rounds(2, 1) if line["ev"] in ("serve", "restart")]
     lines[-1]["n"] += 1
     assert validate(lines, OF_SERVER).verdict == "reject" and kinds.count(True) == 1

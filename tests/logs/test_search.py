@@ -19,6 +19,7 @@ from spectrace.logs.events.binding import parse_binding
 from spectrace.logs.files.lines import Log
 from spectrace.logs.spec.validation import SpecValidation
 
+from .searches import search_thoroughly
 from .walks import Lines, walk, write
 
 CASES: dict[str, tuple[str, str, dict[str, Any], list[str], str, int]] = {
@@ -165,7 +166,7 @@ def test_the_same_states_explain_a_log(log: tuple[str, Lines]) -> None:
         validation = SpecValidation(spectrace.load(spec), parse_binding(binding(case)), [Log(file)])
         explained, states = naive(case, validation.instance, lines)
         result = validation.run()
-        thorough = validation._search(True)
+        thorough = search_thoroughly(validation)
     assert (result.verdict == "accept") == (explained == len(lines))
     assert thorough.explained == explained
     if explained == len(lines):

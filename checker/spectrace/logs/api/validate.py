@@ -79,6 +79,9 @@ class Progress:
         self._shown: LogEvent | None = None
         self.postpone()
 
+    def note_running(self, validation: Validation) -> None:
+        self.validation = validation
+
     def postpone(self) -> None:
         self._next_report = perf_counter() + PROGRESS_SECONDS
 
@@ -119,7 +122,8 @@ class ValidateOptions:
         validation.progress = self.progress.show
         validation.show_furthest = self.progress.show_furthest
         validation.show_position = self.progress.show_position
-        self.progress.validation = validation
+        validation.note_running = self.progress.note_running
+        self.progress.note_running(validation)
         validation.budget = self.budget
         validation.explains = self.explains
         validation.needs_one_explanation = True

@@ -23,11 +23,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from contextlib import suppress
+from copy import copy
 from dataclasses import replace
 from functools import cached_property, partial
 from itertools import islice
 from math import inf
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any, Self, cast
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import Expression, Presenter, Step, list_other_requests
@@ -87,6 +88,7 @@ from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.explanation import Explanation
 from spectrace.logs.validation.footprints import RefusedMessage
 from spectrace.logs.validation.plan_runner import TooManyInstances
+from spectrace.logs.validation.request import Request
 from spectrace.logs.validation.results import LogResult, StopPoint, choose_config
 from spectrace.logs.validation.rules import EventRule, calls_in
 from spectrace.logs.validation.sizes import UsedInstance
@@ -111,7 +113,7 @@ class SpecValidation(Validation):
     _wrong_reply: tuple[int, str] | None = None
     _replied: set[Hashable] | None = None  # the ids of the requests that the log answers
     _trusted_lemmas: frozenset[str] = frozenset()  # checked only on the explanation
-    _method: Method | None = None  # one of clients.py, in place of the ordinary search
+    _method: Method | None = None  # one of clients.py; only `_using` sets it, in a copy
     _confirmed: LogResult | None = None  # the last result of the lenient search
 
     def __init__(
@@ -193,30 +195,35 @@ class SpecValidation(Validation):
             return None
         if result := self._run_narrowly(follow):
             return result
-        whole = self.instance
+        other = self.fork()
         given = self._whole, self.binding, self.logs, self.reader, self.chosen
-        self.instance = instance_for(*given, postpones_crashes=True)
-        result = self._search_by_clients(follow, keeps_visible=follow)
-        if not (result or follow) and any(x.name in self.refusals for x in whole.properties):
-            result = self._search_by_clients(follow, keeps_visible=True)
-        if result is None:
-            self.instance = whole
-            self._method = None
-            self.refusals = set()
+        other.instance = instance_for(*given, postpones_crashes=True)
+        result = other._search_by_clients(follow, keeps_visible=follow)
+        has_refused = any(x.name in other.refusals for x in self.instance.properties)
+        if not (result or follow) and has_refused:
+            result = other._search_by_clients(follow, keeps_visible=True)
+        self.abandoned = other.abandoned
         return result
+
+    def _using(self, method: Method | None) -> Self:
+        """A copy whose searches are of another kind. It shares the refusals."""
+        other = copy(self)
+        other._method = method
+        return other
 
     def _search_by_clients(self, follow: bool, keeps_visible: bool) -> LogResult | None:
         """Returns the result if it is certain, and the run with a guide has the same."""
-        self._method = partial(ClientSearch, keeps_visible=keeps_visible)
-        self._confirmed = None
-        budget, self.budget = self.budget, None  # the trails of the first run may mix alternatives
-        result = first = self._run_trusting_lemmas(follow)
-        self.budget = budget
-        if self._is_certain(first):
+        unguided = self._using(partial(ClientSearch, keeps_visible=keeps_visible))
+        unguided.budget = None  # its trails may mix alternatives
+        result = first = unguided._run_trusting_lemmas(follow)
+        if unguided._is_certain(first):
             guide = make_guide(choose_config(first.search.frontier))
-            self._method = partial(ClientSearch, guide=guide, keeps_visible=keeps_visible)
-            result = self._run_trusting_lemmas(follow=False)
-            self._method = ClientSearch
+            guided = unguided._using(
+                partial(ClientSearch, guide=guide, keeps_visible=keeps_visible)
+            )
+            guided.budget = self.budget
+            result = guided._run_trusting_lemmas(follow=False)
+            result.validation = guided._using(ClientSearch)
             cast(ClientSearch, result.search).guide = None  # for a diagnosis
             if result.verdict == first.verdict == "accept" or have_same_cause(first, result):
                 return result
@@ -227,7 +234,7 @@ class SpecValidation(Validation):
         """The ordinary search may never get as far as the one by clients."""
         reached = self.abandoned.furthest.position if self.abandoned else 0
         if (stopped := result.stopped) and stopped.event.seq >= reached:
-            self.abandoned = self.fork()
+            self.abandoned = self._using(ClientSearch).fork()
             self.abandoned.abandoned = None
             self.abandoned.furthest = Furthest()
             self.abandoned.furthest.accuse(stopped.event, stopped.before)
@@ -236,15 +243,12 @@ class SpecValidation(Validation):
         """A search by clients keeps a history, and reads all lines twice, so it comes second."""
         if self.search(False).reorders:
             return None
-        self._method = NarrowSearch
+        narrow = self._using(NarrowSearch).fork()
         try:
-            result = self._run_trusting_lemmas(follow)
+            result = narrow._run_trusting_lemmas(follow)
         except ManyCandidates, TooManyInstances:
-            self.refusals = set()
-            self.kept_from = inf
             return None
-        finally:
-            self._method = None
+        result.validation = narrow._using(None)
         search = cast(NarrowSearch, result.search)
         search.gives_up = False  # for a diagnosis
         search.keep_few(self.binding.states)
@@ -269,34 +273,31 @@ class SpecValidation(Validation):
         search = cast(ClientSearch, rejected.search)
         if search.guide is not None or search.is_partial:
             return False
-        lenient = self.fork()
-        lenient.refusals = self.refusals
         assert rejected.stopped
         last = inf if search.reorders else rejected.stopped.event.seq
-        lenient._method = partial(ClientSearch, lenient_until=last)
+        lenient = self._using(partial(ClientSearch, lenient_until=last))
         lenient.needs_one_explanation = lenient.following = False
         lenient.budget = lenient.progress = None
         lenient.furthest = Furthest()
-        lenient.turns = Turns(lenient)
         with suppress(EndlessSteps, UsageError):
             # In an open order, the complete search builds on the failures of its own cheap one.
             if search.reorders:
                 result = lenient._run_trusting_lemmas(follow=False)
             else:
-                result = lenient._search(True)
+                result = lenient._search(Request(Turns(lenient), thorough=True))
             is_whole = not cast(ClientSearch, result.search).is_partial
             self._confirmed = result if is_whole else None
             return is_whole and have_same_cause(rejected, result)
         return False
 
-    def _search_further(self, first: LogResult) -> LogResult:
+    def _search_further(self, request: Request, first: LogResult) -> LogResult:
         """The lenient search misses nothing, so its rejection makes a complete search needless."""
         order = first.search.order
         is_ordered = not (first.search.reorders or order.gave_up_waiting or order.misordered)
         is_clear = is_ordered and first.verdict == "reject"
         if is_clear and isinstance(first.search, ClientSearch) and self._fails_freely(first):
             return replace(first, thorough=True)
-        return super()._search_further(first)
+        return super()._search_further(request, first)
 
     def _run_trusting_lemmas(self, follow: bool) -> LogResult:
         # A message from outside changes a state without a step, and a followed log has no end.

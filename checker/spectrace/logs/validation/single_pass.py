@@ -12,15 +12,16 @@ from typing import Any, Protocol
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.logs.events.event import LogEvent
+from spectrace.logs.validation.turns import PAUSE_STEPS, Ended
 from spectrace.logs.validation import depth_first
 from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.growth import describe_growth
+from spectrace.logs.validation.request import Request
 from spectrace.logs.validation.results import LogResult, PastEvent, StopPoint
 from spectrace.logs.validation.rules import EventRule
 from spectrace.logs.validation.search import FEW_CANDIDATES, LogSearch
 from spectrace.logs.validation.suspects import Furthest
 from spectrace.logs.validation.trail_keeper import DIAGNOSIS_EVENTS, TrailKeeper
-from spectrace.logs.validation.turns import PAUSE_STEPS, Ended, Turns
 
 READ_AHEAD = 24  # events read ahead for a diagnosis
 # A frontier of this size is reported as progress. Each further report needs ten times as many.
@@ -32,20 +33,17 @@ class Validation(Protocol):
 
     following: bool
     needs_one_explanation: bool
-    last_line: int | None
-    max_steps: float
     reported_candidates: int
     growth: str
     abandoned: Any
     furthest: Furthest
-    turns: Turns[LogResult]
     progress: Callable[[str], object] | None
     show_position: Callable[[Any], object]
 
     def begin(self, search: LogSearch) -> tuple[LogResult, list[Config], TrailKeeper]: ...
 
     def events(
-        self, search: LogSearch, result: LogResult
+        self, search: LogSearch, result: LogResult, with_end: bool
     ) -> Iterator[tuple[LogEvent, EventRule]]: ...
 
     def follow(self, on: bool) -> None: ...
@@ -53,7 +51,7 @@ class Validation(Protocol):
     def find_impossible(self, stuck: list[LogEvent]) -> LogEvent | None: ...
 
 
-def explain_events(validation: Validation, search: LogSearch) -> LogResult:
+def explain_events(validation: Validation, request: Request, search: LogSearch) -> LogResult:
     """Advances the frontier event by event, and returns the result of this one search.
 
     It ends at the end of the log, after `last_line`, or when the frontier is empty. The result
@@ -65,11 +63,11 @@ def explain_events(validation: Validation, search: LogSearch) -> LogResult:
     takes_turns = validation.needs_one_explanation and not (
         validation.following and search.reorders
     )
-    search.pause = partial(validation.turns.pause, search, takes_turns, Counter())
+    search.pause = partial(request.turns.pause, search, takes_turns, Counter())
     past = deque[PastEvent]()
-    events = validation.events(search, result)
+    events = validation.events(search, result, not request.needs_all_states)
     for e, kind in events:
-        if validation.last_line is not None and e.lines[-1].number > validation.last_line:
+        if request.last_line is not None and e.lines[-1].number > request.last_line:
             # Only configurations in which the same events have happened are reported.
             search.frontier = [c for c in frontier if c.waiting == frontier[0].waiting]
             return result
@@ -84,7 +82,7 @@ def explain_events(validation: Validation, search: LogSearch) -> LogResult:
         if search.statistics.is_void:
             return result
         kept += len(successors)
-        if search.rounds + kept > validation.max_steps:
+        if search.rounds + kept > request.max_steps:
             raise Ended(None)
         past.append(PastEvent(e, kind, frontier))
         if not successors:
@@ -102,7 +100,7 @@ def explain_events(validation: Validation, search: LogSearch) -> LogResult:
             new_steps = search.enabled_steps - steps
             if new_steps >= depth_first.MIN_STEPS:
                 steps = search.enabled_steps
-                if accepted := validation.turns.resume_depth_first(new_steps, len(successors)):
+                if accepted := request.turns.resume_depth_first(new_steps, len(successors)):
                     return accepted
         if len(successors) >= max(MANY_CANDIDATES, 10 * validation.reported_candidates):
             _report_growth(validation, search, e, successors)

@@ -36,21 +36,21 @@ class Ended(Exception):
         self.result = result
 
 
-class Leader[Result](Protocol):
+class Leader(Protocol):
     """What the turns need of a validation."""
 
     show_furthest: Callable[[Any], object]
-
-    def start_depth_first(self, kind: type[DepthFirst]) -> tuple[DepthFirst, Callable[[], Result]]:
-        """Returns a search, and a function that makes its result once it has accepted."""
 
 
 class Turns[Result]:
     """The rivals in one run of a validation. `solver` yields amounts of work, and its result."""
 
+    # The leading search sets this. It returns a search, and a function that makes its result.
+    start_depth_first: Callable[[type[DepthFirst]], tuple[DepthFirst, Callable[[], Result]]]
+
     def __init__(
         self,
-        validation: Leader[Result],
+        validation: Leader,
         solver: Iterator[int | Result] | None = None,
         max_pauses: float = inf,
     ) -> None:
@@ -104,9 +104,14 @@ class Turns[Result]:
     def restart_depth_first(self) -> None:
         self._depth_first = {}
 
+    def close(self) -> None:
+        """Frees the solver's formula, and the other searches."""
+        self._solver = iter(())
+        self.restart_depth_first()
+
     def _resume(self, kind: type[DepthFirst], steps: int, allowance: int) -> Result | None:
         """Gives a depth-first search its turn, and returns its result if it accepts."""
         if kind not in self._depth_first:
-            self._depth_first[kind] = self._validation.start_depth_first(kind)
+            self._depth_first[kind] = self.start_depth_first(kind)
         searcher, make_result = self._depth_first[kind]
         return make_result() if searcher.resume(steps, allowance) else None

@@ -77,6 +77,7 @@ from spectrace.logs.validation.lookahead import Lookahead
 from spectrace.logs.validation.plan_runner import TooManyInstances, has_handler
 from spectrace.logs.validation.postponing import Postponing
 from spectrace.logs.validation.reasons import Reasons
+from spectrace.logs.validation.request import Request
 from spectrace.logs.validation.results import LogResult, StopPoint, choose_config
 from spectrace.logs.validation.rules import BindingRules, EventRule
 from spectrace.logs.validation.search import LogSearch
@@ -115,8 +116,9 @@ class Validation(ABC):
     """The validation of some logs against one spec, with one binding.
 
     Each language, `.spec` and TLA+, has a subclass. It makes the searches, and supplies the parts
-    of the report by the `list_` methods. The attributes carry what one search has learnt to the
-    next.
+    of the report by the `list_` methods. Each search takes a `Request`, and returns a `LogResult`
+    that accepts, rejects or is inconclusive. No setting passes from one search to the next, but
+    only facts about the log and the spec, and the progress that the user is shown.
     """
 
     name: str  # of the spec
@@ -133,36 +135,29 @@ class Validation(ABC):
                 log.is_unused = partial(self.reader.holds_despite_wrong_bytes, binding.ignore)
         self.binding = binding
         self.logs = logs
-        self.has_wrong_start = False  # all initial states violate a property
+        # What the caller wants of all searches.
         self.following = False
-        self.shared_ids: set[Any] = set()  # of messages that several nodes send; they order nothing
-        # positions of the events on which the last search failed
-        self.unexplained: set[int] = set()
-        self.last_line: int | None = None  # the search stops after the line with this number
-        self.progress: Callable[[str], object] | None = None
-        self.reported_candidates = 0
-        self.growth = ""  # why the candidates have multiplied, if they have
-        self.refusals: set[Refusal] = set()  # of all searches so far
-        self.kept_from = inf  # the position from which messages that nodes keep are always tried
-        self.needs_all_states = False  # also those that differ only in unread variables
-        # May messages in flight be tracked by their ids alone, and not in the states? A search that
-        # finds that it needs them there is void, and is repeated.
-        self.outside = True
         self.budget: Budget | None = None  # of the audit; None for no audit
         self.explains = False  # keep all steps, and not only the last ones
         self.needs_one_explanation = False  # the caller does not use the other candidates
         self.max_memory: int | None = None
+        # Facts, which hold whichever search has found them.
+        self.has_wrong_start = False  # all initial states violate a property
+        self.shared_ids: set[Any] = set()  # of messages that several nodes send; they order nothing
+        self.refusals: set[Refusal] = set()
+        # May messages in flight be tracked by their ids alone, and not in the states? A search that
+        # finds that it needs them there is void, and is repeated.
+        self.outside = True
+        self.linking: set[str] = set()  # the silent actions that make lines about any ids conflict
+        # Progress.
+        self.progress: Callable[[str], object] | None = None
+        self.reported_candidates = 0
+        self.growth = ""  # why the candidates have multiplied, if they have
         self.furthest = Furthest()
         self.abandoned: Validation | None = None  # one that was given up, with its own suspect
+        self.note_running: Callable[[Validation], object] = lambda _: None
         self.show_furthest: Callable[[Validation], object] = lambda _: None
         self.show_position: Callable[[Validation], object] = lambda _: None
-        self.turns: Turns[LogResult] = Turns(self)
-        # That of each search so far, or None if all silent steps are tried before every event.
-        self._postponing: list[Postponing] | None = None
-        self.max_steps = inf  # that one search may try, plus the candidates that it keeps
-        self._is_lenient = False
-        self._spares_silent_steps = False
-        self.linking: set[str] = set()  # the silent actions that make lines about any ids conflict
 
     @abstractmethod
     def describe_instance(self) -> UsedInstance: ...
@@ -295,7 +290,6 @@ class Validation(ABC):
         """A validation of other lines, one list for each log, in the same instance."""
         other = copy(self)
         other.refusals = set()
-        other.kept_from = inf
         other.abandoned = None
         other.logs = [MemoryLog(log, lines) for log, lines in zip(self.logs, files, strict=True)]
         return other
@@ -312,110 +306,104 @@ class Validation(ABC):
         """
         self.following = follow
         self.furthest = Furthest()
-        self.turns = Turns(
-            self, self._solve() if self.needs_one_explanation and not follow else None
-        )
+        if self.needs_one_explanation:
+            self.note_running(self)
+        solver = self._solve() if self.needs_one_explanation and not follow else None
+        request = Request(Turns(self, solver))
         started = perf_counter()
         try:
-            result = self._decide()
+            result = self._decide(request)
         except Ended as ended:
             assert isinstance(ended.result, LogResult)
             result = ended.result
-        self._postponing = None
-        self.turns = Turns(self)  # frees the solver's formula
+        request.turns.close()
         result.explained = min(result.explained, result.events)  # the end is no event of the log
         result.seconds = perf_counter() - started
         return result
 
-    def _decide(self) -> LogResult:
+    def _decide(self, request: Request) -> LogResult:
         """Raises Ended if a search that takes turns has decided."""
         if self._has_many_initial_states():
-            self.turns.resume_solver()
-        result = self._search_postponing()
+            request.turns.resume_solver()
+        result = self._search_postponing(request)
         # A node may have kept a message that it could not handle, and handled it during another
         # event (../spec/refused.py). That is tried in every way only near the failure.
         if result.stopped and any(isinstance(x, RefusedMessage) for x in self.refusals):
-            self.kept_from = result.stopped.event.seq - KEPT_EVENTS
-            result = self._search_postponing()
-            self.kept_from = result.search.kept_from = inf  # it would slow down a diagnosis
+            kept_from = result.stopped.event.seq - KEPT_EVENTS
+            result = self._search_postponing(replace(request, kept_from=kept_from))
+            result.search.kept_from = inf  # it would slow down a diagnosis
         if result.verdict == "inconclusive" and self.needs_one_explanation and not self.following:
-            self.turns.finish()
+            request.turns.finish()
         return result
 
-    def _search_postponing(self) -> LogResult:
+    def _search_postponing(self, request: Request) -> LogResult:
         """Tries silent steps where they are noticed, and everywhere if that leaves a doubt."""
-        self._postponing = []
-        first = self._search(False)
+        first = self._search(replace(request, postponed=[]))
         if _is_decided(first):
             return first
         if not first.is_impossible:
             self.furthest.first = _choose_suspect(first.stopped) if first.stopped else None
-            return self._search_further(first)
+            return self._search_further(_after(request, first), first)
         # The rejection is certain, but a complete search may find an earlier line to blame.
         other = self.fork()
-        other.turns = Turns(other, max_pauses=PATIENT_PAUSES - 1)
-        other.max_steps = first.events + BLAMING_STEPS
+        turns = Turns[LogResult](other, max_pauses=PATIENT_PAUSES - 1)
+        brief = replace(request, turns=turns, max_steps=first.events + BLAMING_STEPS)
         other.progress = None
         other.needs_one_explanation = False  # there is none to look for
         with suppress(Ended, TooManyInstances):
-            result = other._search_further(first)
+            result = other._search_further(brief, first)
             return first if result.verdict == "inconclusive" else replace(result, validation=self)
         return first
 
-    def _search_further(self, first: LogResult) -> LogResult:
-        searches = self._postponing = list[Postponing]()
-        if accepted := self._search_sparingly(first):
+    def _search_further(self, request: Request, first: LogResult) -> LogResult:
+        if accepted := self._search_sparingly(request, first):
             return accepted
-        searches.clear()
-        result = self._search_completely(first)
-        self._postponing = None
+        searches = list[Postponing]()
+        result = self._search_completely(replace(request, postponed=searches), first)
         if result.verdict == "accept" or not any(x.postponed for x in searches):
             return result
         # In an open order, it may have left out properties, or an earlier event.
         if result.verdict == "reject" and result.stopped and not result.search.reorders:
             self.furthest.accuse(result.stopped.event, result.stopped.before)
-        if result.verdict == "reject" and self._fails_leniently(first, result):
+        if result.verdict == "reject" and self._fails_leniently(request, first, result):
             return result
-        self.turns.restart_depth_first()  # these have postponed steps too
-        return self._search_completely(first)
+        request.turns.restart_depth_first()  # these have postponed steps too
+        return self._search_completely(_after(request, result), first)
 
-    def _search_sparingly(self, first: LogResult) -> LogResult | None:
+    def _search_sparingly(self, request: Request, first: LogResult) -> LogResult | None:
         """Tries all orders, but silent steps only at lines that fail. Returns an acceptance."""
-        is_open = self._is_growing() or self.needs_all_states or first.rules.unlogged
+        is_open = self._is_growing() or first.rules.unlogged
         if not (self.linking and first.search.reorders) or is_open:
             return None
         other = self.fork()
-        other._postponing = []
-        other._spares_silent_steps = True
-        lookahead = other.look_ahead(None, exact=False)
+        request = replace(request, postponed=[], spares_silent_steps=True)
+        lookahead = other.look_ahead(None, False, request)
         steps = SPARING_STEPS * (lookahead.last.seq if lookahead.last else 0)
-        result = other._search_briefly(steps, lookahead, deferred=0)
+        result = other._search_briefly(_complete(request, lookahead, 0), steps)
         if result and result.verdict == "reject" and result.stopped:
             self.furthest.spared = result.stopped.event, result.stopped.before[:1]
         return result if result and result.verdict == "accept" else None
 
-    def _search_briefly(
-        self, steps: int, lookahead: Lookahead, deferred: int | None = None
-    ) -> LogResult | None:
-        """Runs a thorough search, which gives up after so many steps in costly events."""
-        turns = self.turns
-        self.turns = Turns(self, max_pauses=PATIENT_PAUSES + steps // PAUSE_STEPS)
+    def _search_briefly(self, request: Request, steps: int) -> LogResult | None:
+        """Runs a search that gives up after so many steps in costly events."""
+        turns = Turns[LogResult](self, max_pauses=PATIENT_PAUSES + steps // PAUSE_STEPS)
         try:
-            result: LogResult | None = self._search(True, lookahead, deferred)
+            result: LogResult | None = self._search(replace(request, turns=turns))
         except Ended as ended:
             result = ended.result
         except TooManyInstances:
             result = None
-        finally:
-            self.turns = turns
         return result
 
-    def _make_postponing(self, rules: BindingRules, footprints: Footprints) -> Postponing | None:
-        if self._postponing is None or rules.unlogged:
+    def _make_postponing(
+        self, request: Request | None, rules: BindingRules, footprints: Footprints
+    ) -> Postponing | None:
+        if request is None or request.postponed is None or rules.unlogged:
             return None
-        self._postponing.append(Postponing(rules, footprints, self._is_lenient))
-        self._postponing[-1].linking = self.linking
-        return self._postponing[-1]
+        postponing = Postponing(rules, footprints, request.is_lenient)
+        postponing.linking = self.linking
+        request.postponed.append(postponing)
+        return postponing
 
     def find_furthest(self) -> Validation:
         """The abandoned validation, unless this one has come further than its suspect."""
@@ -431,23 +419,21 @@ class Validation(ABC):
         """A copy for searches that take turns with those of this one. It shares `furthest`."""
         other = copy(self)
         other.refusals = set(self.refusals)
-        other._postponing = None
         return other
 
-    def _fails_leniently(self, first: LogResult, rejected: LogResult) -> bool:
+    def _fails_leniently(self, request: Request, first: LogResult, rejected: LogResult) -> bool:
         """Is the same event rejected if postponed steps are free of their budgets?"""
         lenient = copy(self)  # it shares the refusals
-        lenient._postponing = []
-        lenient._is_lenient = True
         lenient.needs_one_explanation = lenient.following = False
         lenient.budget = lenient.progress = None
         lenient.furthest = Furthest()
         # Without a budget, a step such as the tick of a clock may go on for ever.
-        lenient.turns = Turns(lenient, max_pauses=4 * (self.turns.pauses + PATIENT_PAUSES))
+        turns = Turns[LogResult](lenient, max_pauses=4 * (request.turns.pauses + PATIENT_PAUSES))
+        request = replace(request, turns=turns, postponed=[], is_lenient=True)
         with suppress(Ended, UsageError):
             while True:
                 refusals = len(self.refusals)
-                result = lenient._search_completely(first)
+                result = lenient._search_completely(request, first)
                 if len(self.refusals) == refusals:  # otherwise fewer steps may be postponed
                     self.furthest.accused = -1
                     return have_same_cause(rejected, result)
@@ -460,15 +446,11 @@ class Validation(ABC):
         event. Their states include the messages in transit.
         """
         self.outside = False
-        self.needs_all_states = True
-        self.last_line = line
-        return self._confirm(self._search(thorough=bool(self.binding.silent)))
+        request = Request(Turns(self), needs_all_states=True, last_line=line)
+        first = self._search(replace(request, thorough=bool(self.binding.silent)))
+        return first if _is_decided(first) else self._search_completely(request, first)
 
-    def _confirm(self, first: LogResult) -> LogResult:
-        """The result of the first search if it is final, otherwise that of a complete search."""
-        return first if _is_decided(first) else self._search_completely(first)
-
-    def _search_completely(self, first: LogResult) -> LogResult:
+    def _search_completely(self, request: Request, first: LogResult) -> LogResult:
         """Returns the result of a complete search, after the cheap one, `first`, was not final.
 
         `first` stands if the lookahead shows that there is nothing else to try. Otherwise the
@@ -479,21 +461,22 @@ class Validation(ABC):
         grown beyond what the lookahead has seen.
         """
         while True:
-            lookahead = self.look_ahead(None, exact=self._is_lenient)
+            lookahead = self.look_ahead(None, request.is_lenient, request)
             # `restarts` has the events at which a killed process restarts, and before which it may
             # have taken an unlogged step.
             has_choices = first.rules.silent_rules or first.search.reorders or lookahead.restarts
             if not (has_choices or first.search.order.gave_up_waiting):
                 return first
             growing = self._is_growing()
-            deferred = None if growing else self._search_deferred(first, lookahead)
-            result = deferred or self._search(True, lookahead)
+            deferred = None if growing else self._search_deferred(request, first, lookahead)
+            result = deferred or self._search(_complete(request, lookahead))
             # `doubt` is the first position at which a step was refused that another order might
             # allow, or None.
             doubt = result.search.first_order_sensitive
             has_orders = result.search.reorders or lookahead.restarts
             if result.verdict == "reject" and doubt is not None and has_orders:
-                result = self._search_with_properties(doubt)
+                result = self._search_with_properties(_after(request, result), doubt)
+            request = _after(request, result)
             footprints = (result.search.lookahead or lookahead).footprints
             # A new refusal may depend on a variable that the footprints have left out.
             if result.verdict != "accept" and footprints.is_outdated(self.refusals):
@@ -505,7 +488,9 @@ class Validation(ABC):
             if self._is_growing() and not result.search.is_past_lookahead():
                 return result
 
-    def _search_deferred(self, first: LogResult, lookahead: Lookahead) -> LogResult | None:
+    def _search_deferred(
+        self, request: Request, first: LogResult, lookahead: Lookahead
+    ) -> LogResult | None:
         """Returns the result of the faster complete search, or None if the slower one is needed.
 
         It is needed if the faster one does not apply, or reaches a limit. After a quick rejection
@@ -519,18 +504,18 @@ class Validation(ABC):
         the position `checked_from` on. After an acceptance or a refusal, a second run checks them
         everywhere.
         """
-        if not first.search.reorders or lookahead.restarts or self.needs_all_states:
+        if not first.search.reorders or lookahead.restarts or request.needs_all_states:
             return None
         if _needs_no_other_order(first, lookahead):
             return replace(first, thorough=True)
         has_properties = bool(first.search.machine.properties)
         skips_checks = has_properties and not self.refusals and not first.search.order.misordered
         checked_from = first.search.failures.first_open if skips_checks else 0
-        result = self._search(True, lookahead, checked_from)
+        result = self._search(_complete(request, lookahead, checked_from))
         if result.verdict == "reject" and not self.refusals and have_same_cause(first, result):
             return replace(first, thorough=True)  # all its states have passed the checks
         if result.verdict == "reject" and result.search.enabled_steps < FEW_STEPS:
-            slower = self._search_briefly(FEW_STEPS, lookahead)
+            slower = self._search_briefly(_complete(request, lookahead), FEW_STEPS)
             if slower and slower.verdict != "inconclusive":
                 return slower
         # The order that it has found may violate a property where the checks were skipped.
@@ -539,24 +524,26 @@ class Validation(ABC):
             and not result.is_depth_first
             and (result.verdict == "accept" or self.refusals)
         ):
-            result = self._search(True, lookahead, 0)
+            result = self._search(_complete(request, lookahead, 0))
         return None if result.verdict == "inconclusive" else result
 
-    def _search_with_properties(self, doubt: int) -> LogResult:
+    def _search_with_properties(self, request: Request, doubt: int) -> LogResult:
         """Tries the orders that differ only for properties.
 
         These are many, so properties are first checked only from the position of the first
         violation on. That can only accept more.
         """
-        result = self._search(True, self.look_ahead(doubt))
+        result = self._search(_complete(request, self.look_ahead(doubt, True, request)))
         if result.verdict == "accept" and not result.is_depth_first and doubt > 0:
-            return self._search(True, self.look_ahead(0))
+            return self._search(_complete(request, self.look_ahead(0, True, request)))
         return result
 
     def _is_growing(self) -> bool:
         return self.following and not any(log.interrupted for log in self.logs)
 
-    def look_ahead(self, checked_from: int | None, exact: bool = True) -> Lookahead:
+    def look_ahead(
+        self, checked_from: int | None, exact: bool = True, request: Request | None = None
+    ) -> Lookahead:
         """Reads the logs once more, to index their events.
 
         Unless `exact`, footprints leave out what only properties read. From the position
@@ -569,17 +556,17 @@ class Validation(ABC):
         footprints = search.make_footprints(exact)
         lookahead = Lookahead(search.rules, search.order, footprints, checked_from)
         lookahead.has_wrong_start = self.has_wrong_start
-        if self._spares_silent_steps:
+        if request and request.spares_silent_steps:
             lookahead.find_footprint = partial(footprints.of_event, with_silent=False)
         elif search.rules.silent_rules and (
-            postponing := self._make_postponing(search.rules, footprints)
+            postponing := self._make_postponing(request, search.rules, footprints)
         ):
             lookahead.find_footprint = postponing.find_footprint
         lookahead.read(self.logs)
         # Ids that several nodes send were not known as such at their first send, so read again.
         if search.order.shared_ids != self.shared_ids:
             self.shared_ids = search.order.shared_ids
-            return self.look_ahead(checked_from, exact)
+            return self.look_ahead(checked_from, exact, request)
         return lookahead
 
     def search(self, thorough: bool) -> LogSearch:
@@ -588,49 +575,47 @@ class Validation(ABC):
         order.shared_ids = set(self.shared_ids)
         return self._make_search(order, thorough)
 
-    def _search(
-        self, thorough: bool, lookahead: Lookahead | None = None, deferred: int | None = None
-    ) -> LogResult:
-        """Runs one search for an explanation of the log.
-
-        _search(False)                the cheap search
-        _search(True, lookahead)      the slower complete search
-        _search(True, lookahead, n)   the one that defers events, and checks properties from
-                                      the position n on
-        """
-        search = self.search(thorough)
+    def prepare(self, request: Request) -> LogSearch:
+        """Makes the search that a request asks for, without running it."""
+        lookahead = request.lookahead
+        search = self.search(request.thorough)
         search.can_start_again = True
-        search.kept_from = self.kept_from
-        search.spares_silent_steps = self._spares_silent_steps
+        search.kept_from = request.kept_from
+        search.spares_silent_steps = request.spares_silent_steps
         search.refusals = self.refusals
         has_hidden_steps = bool(search.rules.silent_rules)
         # States that differ only in variables that decide nothing may count as one.
-        search.merges_unread = not self.needs_all_states and bool(lookahead or has_hidden_steps)
+        search.merges_unread = not request.needs_all_states and bool(lookahead or has_hidden_steps)
         if lookahead:
-            search.look_ahead(lookahead, self._is_growing(), self.unexplained)
+            search.look_ahead(lookahead, self._is_growing(), set(request.unexplained))
             if not self._is_growing():
                 search.order.max_read_ahead = inf
-        if deferred is not None:
-            search.defer_events(deferred)
+        if request.deferred is not None:
+            search.defer_events(request.deferred)
         if has_hidden_steps:
             footprints = lookahead.footprints if lookahead else search.make_footprints(exact=False)
-            search.postponing = self._make_postponing(search.rules, footprints)
+            search.postponing = self._make_postponing(request, search.rules, footprints)
+        return search
+
+    def _search(self, request: Request) -> LogResult:
+        """Runs one search for an explanation of the log."""
+        search = self.prepare(request)
+        request.turns.start_depth_first = partial(self._start_depth_first, request)
         self.follow(self.following)
         try:
-            result = explain_events(self, search)
+            result = explain_events(self, request, search)
         except TooManyInstances as error:
             if misspelt := next(list_misspelt(search), None):
                 raise UsageError(error.text, misspelt) from None
-            self.turns.resume_solver()
+            request.turns.resume_solver()
             raise
         finally:
             self.follow(False)  # other passes, as for the sizes, must not wait for more lines
         search.next_pause = inf
         if search.statistics.is_void:
             self.outside = False
-            self.turns.restart_depth_first()
-            return self._search(thorough, lookahead, deferred)
-        self.unexplained = set(search.failures.by_position)
+            request.turns.restart_depth_first()
+            return self._search(request)
         return result
 
     def begin(self, search: LogSearch) -> tuple[LogResult, list[Config], TrailKeeper]:
@@ -650,14 +635,14 @@ class Validation(ABC):
         result.line_uses = LineUses(result.rules, reference)
         return TrailKeeper(initial, result, result.line_uses, self.explains)
 
-    def start_depth_first(
-        self, kind: type[depth_first.DepthFirst]
+    def _start_depth_first(
+        self, request: Request, kind: type[depth_first.DepthFirst]
     ) -> tuple[depth_first.DepthFirst, Callable[[], LogResult]]:
         search = self.search(False)
         search.can_start_again = True
         if search.rules.silent_rules:
             footprints = search.make_footprints(exact=False)
-            search.postponing = self._make_postponing(search.rules, footprints)
+            search.postponing = self._make_postponing(request, search.rules, footprints)
         result, initial, trails = self.begin(search)
         events = self.events(search, result)
 
@@ -679,7 +664,9 @@ class Validation(ABC):
         self.has_wrong_start = not valid
         return valid or [replace(config, is_wrong_start=True) for config in initial]
 
-    def events(self, search: LogSearch, result: LogResult) -> Iterator[tuple[LogEvent, EventRule]]:
+    def events(
+        self, search: LogSearch, result: LogResult, with_end: bool = True
+    ) -> Iterator[tuple[LogEvent, EventRule]]:
         """The events that are not ignored, and that for `at_end`."""
         for e in search.order.events(self.logs):
             result.lines += len(e.lines)
@@ -689,10 +676,18 @@ class Validation(ABC):
                 yield e, kind
         if not result.lines:
             raise no_lines_error(self.logs)
-        is_whole = not (self.needs_all_states or any(log.interrupted for log in self.logs))
+        is_whole = with_end and not any(log.interrupted for log in self.logs)
         if search.rules.end and is_whole:
             result.has_end = True
             yield make_end_event(e.lines[-1], e.seq + 1), search.rules.end
+
+
+def _complete(request: Request, lookahead: Lookahead, deferred: int | None = None) -> Request:
+    return replace(request, thorough=True, lookahead=lookahead, deferred=deferred)
+
+
+def _after(request: Request, result: LogResult) -> Request:
+    return replace(request, unexplained=frozenset(result.search.failures.by_position))
 
 
 def _choose_suspect(stopped: StopPoint) -> tuple[LogEvent, list[Config]]:
