@@ -44,7 +44,9 @@ instance two: Desk = 2
 
 
 def write_binding() -> str:
-    rules = ['[sizes]\nDesk = ["p", "q"]\n[order]\nby = "time"\ntime = "at"\nuncertainty = 100']
+    rules = [
+        '[sizes]\nDesk = ["p", "q"]\n[order]\nby = "time"\ntime = "at"\nnode = "0"\nuncertainty = 100'
+    ]
     rules.append('[names]\ndesk = "Desk = desk"')
     for step in ("Rotate", "Inspect", "Listen", "Restock", "Never", "Write", "on Note"):
         rules.append(f'[[event]]\nwhen = "step == \'{step}\'"\ndo = "{step}"')

@@ -52,7 +52,7 @@ single process Clerk
 """
 BINDING = """
 faults = ["loss"]
-order = {{ by = "time", time = "at", uncertainty = 100 }}
+order = {{ by = "time", time = "at", node = "0", uncertainty = 100 }}
 receive = {{ when = "step in ['get', 'get and fill']", message = "{{'type': 'Note'}}"{receive} }}
 send = {{ each = "sent", message = "{{'type': 'Note'}}", complete = false{send} }}
 event = [

@@ -178,3 +178,15 @@ def test_a_single_process_sends_beside_messages_with_a_sender(tmp_path):
     assert binding.verdict == "accept" and 'from = "src"' in binding.text
     rows[3]["src"] = "Manager"
     assert guess(tmp_path, spec, rows).verdict == "reject"
+
+
+def test_a_rule_without_a_step_is_not_held_against_the_log(tmp_path):
+    spec, log = tmp_path / "turn.spec", tmp_path / "log.ndjson"
+    spec.write_text(
+        "protocol turn\nvar busy: bool = false\naction Begin\n    busy := true\n"
+        "action Finish\n    require busy\n    busy := false\n"
+    )
+    log.write_text('{"ev": "xyzzy"}\n{"ev": "finished"}\n')
+    draft = guess_binding(str(log), choose_spec(spec, LoadOptions()), "b.toml")
+    assert draft.verdict == "reject" and "bug" not in draft.summary
+    assert draft.to_edit[0].endswith("lines with ev == 'xyzzy' take no step yet")

@@ -378,8 +378,8 @@ def test_clocks_that_order_no_two_nodes_are_listed(first, second, is_listed):
 
 
 def test_a_key_of_the_order_by_time_is_listed_in_another_order():
-    binding = "order.uncertainty = 5\n"
-    assert list_open(validate([rest("x")], binding)) == ["configuration uncertainty"]
+    binding = "order.loose = 'false'\n"
+    assert list_open(validate([rest("x")], binding)) == ["configuration loose"]
     assert list_open(validate([rest("x", ts=1)], binding + 'order.by = "time"')) == []
 
 

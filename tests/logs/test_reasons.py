@@ -185,3 +185,27 @@ def test_a_rejection_hints_at_deliveries_that_the_binding_lacks(
     assert result.verdict_exit == 14 and "if the log omits deliveries, add [[silent]]" in str(
         result
     )
+
+
+ELECTION = """protocol elect
+sort Node
+quorum Majority of Node
+var vetoes: map Node -> bool = {n: false for n in Node}
+var votes: map Node -> set[Node] = {n: {} for n in Node}
+action Count(me: Node, voter: Node)
+    votes[me] += {voter}
+action Win(me: Node)
+    require exists q: Majority. q subset votes[me] and forall n in q. not vetoes[n]
+"""
+
+
+def test_a_false_quorum_shows_its_votes(tmp_path):
+    (tmp_path / "elect.spec").write_text(ELECTION)
+    (tmp_path / "log").write_text('{"n": "a", "voter": "a"}\n{"n": "a"}\n')
+    (tmp_path / "binding.toml").write_text(
+        'sizes.Node = ["a", "b", "c"]\nnames = { me = "Node = n", voter = "Node = voter" }\n'
+        'event = [{ when = "has(voter)", do = "Count" }, { do = "Win" }]'
+    )
+    found = validate(tmp_path / "elect.spec", tmp_path / "log")
+    (reason,) = found.diagnosis.reasons
+    assert found.exit == 14 and "votes[me] = {a}" in reason and "vetoes = " in reason

@@ -15,7 +15,11 @@ from spectrace.cli import run
 from spectrace.logs.api import validate as api
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.diagnosis.diagnose import describe_suspect
-from spectrace.logs.spec.clients import ClientSearch, ManyCandidates, NarrowSearch
+from spectrace.logs.spec.clients import (
+    ClientSearch,
+    ManyCandidates,
+    NarrowSearch,
+)
 from spectrace.logs.spec.supply import Supply
 from spectrace.logs.spec.validation import SpecValidation
 from spectrace.logs.validation.validate import Validation
@@ -343,6 +347,15 @@ def test_a_suspect_is_dropped_once_the_ordinary_search_has_passed_it(monkeypatch
     monkeypatch.setattr(SpecValidation, "_is_certain", lambda *_: False)
     validation = validate(ask("a", 1)).result.validation
     assert validation.abandoned and describe_suspect(validation) is None
+
+
+def test_each_search_by_clients_may_leave_a_violation_to_the_next(monkeypatch):
+    monkeypatch.setattr(SpecValidation, "_run_narrowly", RUN_NARROWLY)
+    assert validate(ask("a", 1)).exit == 0
+    monkeypatch.setattr(NarrowSearch, "advance", Mock(side_effect=ManyCandidates))
+    monkeypatch.setattr(SpecValidation, "_is_certain", lambda *_: False)
+    result = validate(ask("a", 1), spec=ECHO + "invariant Idle: Server.served == 0\n")
+    assert (result.verdict, result.exit, result.diagnosis.property) == ("reject", 14, "Idle")
 
 
 def test_the_hints_name_a_silent_close_and_a_process_that_never_logs(monkeypatch):

@@ -27,6 +27,7 @@ from spectrace.logs.validation.account import list_not_checked
 TRIAL_LINES = 10_000
 TRIAL_SECONDS = 10.0
 MAX_REASONS = 3
+NO_STEP = "take no step yet"
 # a commented-out line that a template writes in place of a guess, such as `# do = "…"`
 PLACEHOLDER = re.compile(r'# (.+?) = "(?:.* = )?…"')
 
@@ -64,11 +65,15 @@ def guess_binding(file: str, spec: ChosenSpec | None, output: str) -> GuessedBin
     text = spec.draft_binding(log, file) if spec else make_template(file, None, log)
     if spec is None:
         return GuessedBinding(text, None, "not tried: give --spec to match it to a spec", [])
-    verdict, summary, problems = _try_binding(text, output, log, spec)
-    return GuessedBinding(text, verdict, summary, problems + _find_placeholders(text, output))
+    placeholders = _find_placeholders(text, output)
+    empty = [x for x in placeholders if x.endswith(NO_STEP)]
+    verdict, summary, problems = _try_binding(text, output, log, spec, bool(empty))
+    return GuessedBinding(text, verdict, summary, [*dict.fromkeys(empty + problems + placeholders)])
 
 
-def _try_binding(text: str, output: str, log: Log, spec: ChosenSpec) -> tuple[str, str, list[str]]:
+def _try_binding(
+    text: str, output: str, log: Log, spec: ChosenSpec, has_empty_rules: bool
+) -> tuple[str, str, list[str]]:
     """Validates the first lines of the log. Returns the verdict, a summary, and the problems."""
     lines = list(islice(log, TRIAL_LINES + 1))
     tried = f"tried on {log.name}"
@@ -90,7 +95,10 @@ def _try_binding(text: str, output: str, log: Log, spec: ChosenSpec) -> tuple[st
         return "accept", summary, [x.warning for x in list_not_checked(result) if x.warning]
     if diagnosis is None or result.stopped is None:
         return result.verdict, f"{tried}: INCONCLUSIVE", [result.why]
-    summary = f"{tried}: REJECT; either a guess is wrong, or the log shows a bug"
+    cause = "either a guess is wrong, or the log shows a bug"
+    if has_empty_rules:
+        cause = "this says nothing about the log until each rule has its step"
+    summary = f"{tried}: REJECT; {cause}"
     place = result.stopped.event.place
     return "reject", summary, [f"{place}: {reason}" for reason in diagnosis.reasons[:MAX_REASONS]]
 
@@ -112,7 +120,7 @@ def _find_placeholders(text: str, output: str) -> list[str]:
             name = match[1].strip('"')
             if section == "[[event]]":
                 condition = lines[number - 2].removeprefix("when = ")[1:-1]
-                items.append(f"{place}: lines with {condition} take no step yet")
+                items.append(f"{place}: lines with {condition} {NO_STEP}")
             else:
                 items.append(f"{place}: no field was found for `{name}`, so it is not checked")
     return items

@@ -57,6 +57,7 @@ from spectrace.logs.spec.keys.keyed_binding import validation_of_one_key
 from spectrace.logs.spec.keys.keyed_search import KeyedSearch
 from spectrace.logs.spec.validation import SpecValidation
 from spectrace.logs.validation.growth import describe_position
+from spectrace.logs.validation.offsets import find_offsets
 from spectrace.logs.validation.results import LogResult
 from spectrace.logs.validation.validate import Validation
 
@@ -324,6 +325,8 @@ def _is_decided_early(binding: Binding) -> bool:
 
 def _follow(binding: Binding, options: ValidateOptions) -> LogReport:
     """Reads a growing log until Ctrl-C, until a line is rejected, or until a pipe ends."""
+    if binding.order.offsets:
+        raise binding.error("`offsets` need a finished file, and not --follow", "offsets")
     if binding.per:  # before the wait for a first line
         check_sort(options.spec.require_model("`per`"), binding.per)
     echo_ends = inf
@@ -398,8 +401,9 @@ def _validate_whole(binding: Binding, logs: list[Log], options: ValidateOptions)
         return _report(options, logs, validation.run(_is_open(logs[0])))
 
     log = logs[0]
+    finds_offsets = binding.order.max_offset and binding.order.by == "time"
     if not isinstance(log, FollowedLog):
-        return run(make())
+        return _report(options, logs, find_offsets(make())) if finds_offsets else run(make())
     report = _run_with_growing_sizes(make, run, log)
     result = report.result
     if log.source.has_ended and result.verdict != "accept" and result.search.reorders:

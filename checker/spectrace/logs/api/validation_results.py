@@ -38,6 +38,7 @@ from spectrace.core.interface.reports import (
 )
 from spectrace.logs.api.text import COLUMNS, MAX_WIDTH, Report, ReportedResult, all_of, section
 from spectrace.logs.diagnosis.diagnose import Diagnosis, Suspect, describe_suspect
+from spectrace.logs.events.binding import format_toml
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.files.lines import json_text
 from spectrace.logs.validation.account import (
@@ -276,6 +277,7 @@ class LogReport(Validated):
             "absent": self._absent,
             "unfinished": [goal.data() for goal in self.unfinished],
             "guesses": self._list_guesses(),
+            "offsets": result.search.order.offsets,
             "coverage": self.coverage.data(),
             "diagnosis": self.diagnosis.data() if self.diagnosis else None,
         }
@@ -387,6 +389,8 @@ class LogReport(Validated):
                 rate = f", {result.lines / result.seconds:,.0f} lines/s"
         lines = format_count(result.lines, "line")
         details += self._list_guesses()
+        if offsets := result.search.order.offsets:
+            shown.append(f"offsets = {format_toml(dict(sorted(offsets.items())))}")
         is_determined = result.explanations == 1 and not result.is_solved
         counts = lines if is_determined and not verbose else f"{lines}, {states}"
         work = [f"{counts}, {format_seconds(result.seconds)}{rate}"]
@@ -474,6 +478,7 @@ def _explain(diagnosis: Diagnosis) -> list[str]:
         others += [f"{other['place']}  {other['reads_as']}", *(f"  {x}" for x in other["reasons"])]
     return [
         *section(f"why ({diagnosis.about}):", diagnosis.reasons or ["no step is possible"]),
+        *section("the order may be to blame:", diagnosis.order),
         *section("other nodes are stuck at:", others),
         *section("possible instead, for example:", diagnosis.enabled[:6]),
         *section("before it:", diagnosis.before),

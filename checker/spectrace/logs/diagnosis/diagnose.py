@@ -38,6 +38,7 @@ from math import inf
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.errors import UsageError
+from spectrace.logs.diagnosis.other_orders import OtherOrders
 from spectrace.logs.events.causality import SHUFFLED
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.files.lines import Log
@@ -88,6 +89,7 @@ class Diagnosis:
     property: str | None = None  # the name of the violated property
     expected: dict[str, Any] = field(default_factory=dict)
     others: list[dict[str, Any]] = field(default_factory=list)  # where other nodes are stuck
+    order: list[str] = field(default_factory=list)  # how another order would pass the line
     blamed: list[BlamedLine] = field(default_factory=list, compare=False)  # `before`, for diagrams
 
     def data(self) -> dict[str, Any]:
@@ -559,8 +561,15 @@ def locate_rejection(result: LogResult, logs: list[Log]) -> Diagnosis:
 def diagnose(result: LogResult, logs: list[Log]) -> Diagnosis:
     """Explains why a log is rejected."""
     taken = result.search.statistics.actions.copy()
+    ignored = result.rules.ignored.copy()
+    may_be_order = not (result.validation.compares_states or result.search.refuted)
     assert result.stopped
     try:
-        return Diagnoser(result.validation, result.stopped, logs).diagnose()
+        diagnosis = Diagnoser(result.validation, result.stopped, logs).diagnose()
+        if may_be_order:
+            diagnosis.order = OtherOrders(result.validation, result.stopped, logs).advise()
+        return diagnosis
     finally:
         result.search.statistics.actions = taken  # the steps that were only tried are no coverage
+        result.rules.ignored = ignored
+        result.search.next_pause = inf

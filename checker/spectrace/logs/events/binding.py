@@ -23,8 +23,10 @@ and docs/reference/bindings.md lists all keys.
 
 from __future__ import annotations
 
+import json
 import re
 from dataclasses import dataclass, field, is_dataclass
+from math import inf
 from pathlib import Path
 from typing import Any
 
@@ -162,6 +164,8 @@ class OrderSection:
     clock: str = "vc"
     time: str = "ts"
     uncertainty: float | str = 0.0  # in the unit of `time`, or with a unit, as in "5ms"
+    offsets: Texts = field(default_factory=dict)  # by node, how far its clock is ahead
+    max_offset: float | str = 0.0  # find further offsets, which differ by at most so much
     until: str = "missing"  # by time: the end of an event that took effect after its `time`
     lateness: float = 10.0  # seconds that a span of a followed log waits for earlier ones
     shuffled: bool = False  # with clocks: the lines may be in any order
@@ -268,12 +272,7 @@ def parse_binding(text: str, file: str = "<binding>") -> Binding:
     _fill(binding, binding, binding.data(), "the binding")
     if binding.order.shuffled and "by" not in binding.data()["order"]:
         binding.order.by = "clock"
-    if (
-        isinstance(given := binding.order.uncertainty, str)
-        and arguments.read_duration(given) is None
-    ):
-        what = f"`uncertainty` of [order] is {truncate(repr(given), 40)}, which is no duration"
-        raise binding.error(what, "uncertainty", 'write a number, or one with a unit: "5ms"')
+    _check_durations(binding)
     for rule in binding.agree:
         if "missing" in (rule.of, rule.field):
             raise binding.error("[[agree]] needs both `of` and `field`", rule.at)
@@ -284,6 +283,32 @@ def parse_binding(text: str, file: str = "<binding>") -> Binding:
         if not all(isinstance(text, str) for text in request.args.values()):
             raise binding.error("`args` of [[request]] should map names to strings", request.at)
     return binding
+
+
+def format_toml(value: Any) -> str:
+    """A scalar or a table of scalars, as a binding has it."""
+    if not isinstance(value, dict):
+        return json.dumps(value, ensure_ascii=False)
+    keys = (x if re.fullmatch(r"[\w-]+", x, re.ASCII) else format_toml(x) for x in value)
+    return "{ " + ", ".join(map("{} = {}".format, keys, map(format_toml, value.values()))) + " }"
+
+
+def read_duration(text: str) -> float | None:
+    """The seconds in a text such as `-5ms`."""
+    seconds = arguments.read_duration(text.removeprefix("-").removeprefix("+"))
+    return seconds and (-seconds if text.startswith("-") else seconds)
+
+
+def _check_durations(binding: Binding) -> None:
+    order = binding.order
+    durations = [("uncertainty", order.uncertainty), ("max_offset", order.max_offset)]
+    for key, given in durations + [("offsets", x) for x in order.offsets.values()]:
+        number: Any = read_duration(given) if isinstance(given, str) else given
+        # An infinite uncertainty leaves the order of different nodes open.
+        is_number = type(number) in (int, float) and (abs(number) < inf or key == "uncertainty")
+        if not is_number or (number < 0 and key != "offsets"):
+            what = f"`{key}` of [order] is {truncate(repr(given), 40)}, which is no duration"
+            raise binding.error(what, key, 'write a number, or one with a unit: "5ms"')
 
 
 def make_binding(keys: dict[str, Any], file: str) -> Binding:
@@ -317,6 +342,7 @@ TOML_TYPES: dict[str, tuple[type, ...]] = {  # by the annotation of an attribute
 }
 # In TOML, a key at the bottom of the file belongs to the last table.
 MOVE_UP = "move it up, above the first line in [brackets]"
+BY_TIME = 'write `by = "time"` in [order]'
 INTERNAL = {"file", "text", "at", "checks_clocks", "tied_logs"}  # attributes that are no keys
 TYPE_NAMES = {str: "a string", dict: "a table", list: "a list", bool: "true or false"}
 

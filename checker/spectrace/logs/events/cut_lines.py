@@ -18,7 +18,7 @@ from spectrace.logs.files.times import DAY
 class WholeLine(NamedTuple):
     """What the rules make of a text that could be a line by itself."""
 
-    time: float
+    time: float  # -inf if it has none
     is_used: bool
 
 
@@ -53,6 +53,7 @@ class RotatedLines:
         self.open_end = 0  # the overall number of the last line, if it has no end
         self.first: Line | None = None
         self.open: Line | None = None  # the latest line, if it has no end
+        self.tails: set[str] = set()  # the places of all lines without an end
         self.halves: list[str] = []  # the places of those that could not be joined
 
     def __iter__(self) -> Iterator[str]:
@@ -74,7 +75,9 @@ class RotatedLines:
                         self.halves += [] if self._parse(text) else [line.place]
                     yield self._count(tail) + "\n"
                 self.open = None if text.endswith(("\n", "\r")) else line
-                if not self.open:
+                if self.open:
+                    self.tails.add(line.place)
+                else:
                     yield self._count(line)
         if self.open:
             if self._files[-1].is_archived and not is_closed_object(self.open.text):
@@ -95,6 +98,10 @@ class RotatedLines:
             first.text.endswith("\n") and bool(first.text.strip()) and not self._parse(first.text)
         )
 
+    def is_at_edge(self, place: str) -> bool:
+        """May a line be a half, or be joined wrongly while the files are not yet in order?"""
+        return place.endswith(":1") or place in self.tails
+
     def locate(self, number: int) -> tuple[LogFile, str]:
         """The file and the place of a line, by its number in the whole log."""
         start, line = self._starts[bisect_right(self._starts, number, key=lambda x: x[0]) - 1]
@@ -114,7 +121,7 @@ class RotatedLines:
         if (own := self._parse(head.text)) is None:
             return True
         before = self._parse(tail.text)
-        is_complete = before and own.time > before.time - 365 * DAY
+        is_complete = before and own.time >= before.time - 365 * DAY
         return not is_complete and self._parse(join_bytes([tail.text, head.text])) is not None
 
     def _is_used(self, text: str) -> bool:

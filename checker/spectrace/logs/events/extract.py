@@ -380,7 +380,10 @@ class _LogReader:
             events.append(event)
             own[self.file].append(event)
         for file in self.files:
-            times = [x.time for x in own[file] if x.written_time is not None]
+            timed = [x for x in own[file] if x.written_time is not None]
+            if self.lines.tails:  # a cut may have garbled a time
+                timed = [x for x in timed if not self.lines.is_at_edge(x.fields["at"])] or timed
+            times = [x.time for x in timed]
             file.span = (times[0], times[-1]) if times else None
             file.has_events = bool(own[file])
         if events and events[-1].time > FIRST_DATE:  # the next program may count in another unit
@@ -430,7 +433,7 @@ class _LogReader:
                 except UsageError as error:
                     if isinstance(error, ExpressionError):
                         error = UsageError(f"{place}: {error}", error.hint)
-                    if not (place.endswith(":1") or (lines.open and place == lines.open.place)):
+                    if not lines.is_at_edge(place):
                         raise error from None
                     self.errors[place] = error
                 WATCHDOG.pattern = ""
@@ -468,7 +471,7 @@ class _LogReader:
                     self.rules.time(found[1] if found else fields) if self.rules.time else MISSING
                 )
                 if written is MISSING:
-                    return WholeLine(0, True) if found else None
+                    return WholeLine(-inf, True) if found else None
                 # A reader of times remembers their format and unit.
                 time = deepcopy(self.rules.times).after(written, self.time)
                 return None if time is None else WholeLine(time, bool(found))

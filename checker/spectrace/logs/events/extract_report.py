@@ -166,11 +166,10 @@ class ExtractionReport:
             if self.suspects:
                 # Any one of `declare_as` would excuse the entry, so none may be declared yet.
                 rest = {entry.declaration}.difference(self.rules.not_checked)
-                count = format_count(self.unreadable.count, "line")
                 shown = ", and ".join([*self.suspects.values()][:3])
                 entry = replace(
                     entry,
-                    reason=f"{shown} (not in the format of a line: {count})",
+                    reason=f"{reason.partition(' (')[0]}, of which {shown}",
                     remedy="add its format to `line`",
                     weight=Weight.GAP,
                     declare_as=(*self.suspects, *rest),

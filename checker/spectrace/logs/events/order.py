@@ -8,7 +8,7 @@ known:
     by = "file"    the order of the lines; with `merge`, files are merged by their times
     by = "clock"   vector clocks; with `shuffled`, even the lines of one node are out of order
     by = "pairs"   each node's own order, and each send before its receipt
-    by = "time"    timestamps, which may be off by an `uncertainty`
+    by = "time"    timestamps, less each node's offset, which may be off by an `uncertainty`
 
 `Ordering.events` streams one possible order, and the search (../validation/orders.py) derives
 others from it by postponing events. `may_wait(e, f)` says whether e, which came first, may also
@@ -28,15 +28,16 @@ import heapq
 import re
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from decimal import Decimal
 from functools import cached_property, partial
 from itertools import chain, groupby, zip_longest
 from math import inf, ulp
 from operator import attrgetter
 from typing import Any
 
-from spectrace.core.interface.errors import UsageError, arguments
+from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.machine import to_decimal
-from spectrace.logs.events.binding import Binding
+from spectrace.logs.events.binding import BY_TIME, Binding, read_duration
 from spectrace.logs.events.causality import CausalOrder, PairClocks
 from spectrace.logs.events.event import Grouping, LogEvent, name_or_none
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
@@ -83,6 +84,15 @@ class Ordering:
         self.agreement = Agreement(binding, reader)
         self.times = TimeReader()
         self._uncertainty = binding.order.uncertainty  # a text until the unit of the times is known
+        self.offsets: dict[str, float] = {}  # by node, in that unit
+        self.splits_nodes = bool(binding.order.offsets)  # the nodes are merged, and not the files
+        for key in ("uncertainty", "offsets", "max_offset") if self.kind != "time" else ():
+            if getattr(binding.order, key):
+                what = f"`{key}` has no effect, as the order is by {self.kind}"
+                raise binding.error(what, key, f"{BY_TIME}, or delete it")
+        if binding.order.max_offset:  # ../validation/offsets.py replaces it by `offsets`
+            what = "`max_offset` is only for `validate`, without --per and --follow"
+            raise binding.error(what, "max_offset", "write the `offsets` that it finds instead")
         self.guesses: list[str] = []
         self.tables: set[int] = set()  # the numbers of the logs that are CSV
         self.by_time = False  # timestamps order the events that clocks leave concurrent
@@ -142,7 +152,7 @@ class Ordering:
         else:
             ordered = (e for stream in streams for e in stream)
         if self.kind == "time":
-            ordered = self._with_deadlines(ordered)
+            ordered = self._with_deadlines(self._correct(ordered) if self.splits_nodes else ordered)
         elif self.kind == "pairs" and self.sent and self.received:
             ordered = map(PairClocks(self.sent, self.received, self.shared_ids).stamp, ordered)
         # This is set if the binding has no `by`, and a single log has vector clocks.
@@ -162,6 +172,41 @@ class Ordering:
             elif timed and not self.time_account.has_order and not self.is_ignored(e):
                 self.time_account.add(e, e.source if self.only_ties else e.node)
             yield e
+
+    def _correct(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
+        """Subtracts the offsets from the times, and merges the nodes by these."""
+        by_node = defaultdict[Any, list[LogEvent]](list)
+        given = self.binding.order.offsets
+        for e in events:
+            by_node[e.node].append(e)
+            if self.is_ignored(e):
+                e.time = -inf  # it must not hold back the later lines of its node
+            elif e.node is None and e.time != -inf:
+                what = f"{e.place}: this line has no `{self.binding.order.node}`"
+                raise UsageError(what, "with offsets, `node` in [order] says whose clock it has")
+            elif e.node is not None and abs(e.time) == inf:
+                raise UsageError(f"{e.place}: with offsets, a time must be finite")
+            elif e.node in given:
+                if not self.offsets:
+                    self.offsets = {node: self.to_unit(x, e) for node, x in given.items()}
+                e.time = self._subtract_offset(e, e.time)
+        for node in given.keys() - by_node.keys():
+            what = f"no line is of the node `{node}`"
+            raise self.binding.error(what, node, suggest_name(node, list(map(str, by_node))))
+        return iter(heapq.merge(*by_node.values(), key=attrgetter("time")))
+
+    def _subtract_offset(self, event: LogEvent, time: float) -> float:
+        offset = self.offsets.get(event.node)
+        return add_exactly(time, -to_decimal(offset)) if offset else time
+
+    def check_nodes(self, logs: Sequence[Iterable[LogLine]]) -> None:
+        """Raises UsageError if the binding has an `uncertainty`, but no line has a node."""
+        order = self.binding.order
+        events = chain.from_iterable(map(self.grouping.events, logs))
+        if order.uncertainty and all(name_or_none(self.node(e.data)) is None for e in events):
+            what = f"`uncertainty` has no effect, as no line has `{order.node}`"
+            hint = "only lines of different nodes may swap; give their field as `node` in [order]"
+            raise self.binding.error(what, "uncertainty", hint)
 
     def _with_ties(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
         """Gives extracted events their logs, and equal times if they may be in either order.
@@ -363,34 +408,45 @@ class Ordering:
             is_loose = self.loose(event.data) and (
                 received_id is MISSING or received_id in sent_ids
             )
-            own_deadline = _add_uncertainty(self.end_of(event), self.find_uncertainty(event))
+            own_deadline = self.find_deadline(event)
             if is_loose and not self.is_ignored(event):
                 deadlines[event.node] = own_deadline
             event.deadline = min(own_deadline, deadlines.get(event.node, -inf))
             yield event
+
+    def find_deadline(self, event: LogEvent) -> float:
+        return _add_uncertainty(self.end_of(event), self.find_uncertainty(event))
 
     def find_uncertainty(self, event: LogEvent) -> float:
         """The uncertainty in the unit of the times, which the first event with a time decides."""
         if isinstance(self._uncertainty, str):
             if self.time(event.data) is MISSING or self.is_ignored(event):
                 return 0
-            seconds = arguments.read_duration(self._uncertainty) or 0
-            self._uncertainty = round(seconds * 10 ** UNITS[self._find_unit(event)], 9)
+            self._uncertainty = self.to_unit(self._uncertainty, event, "uncertainty")
         return self._uncertainty
 
-    def _find_unit(self, event: LogEvent) -> str:
-        """The unit of `event.time`. Raises UsageError unless it is a date or a Unix time."""
+    def to_unit(self, duration: float | str, event: LogEvent, key: str = "offsets") -> float:
+        """A duration in the unit of an event's time. Raises UsageError if that is unknown."""
+        if not isinstance(duration, str):
+            return duration
         name = self.binding.order.time
-        if name.endswith("UnixNano") and type(self.time(event.data)) is int:
-            return "ns"
-        if not NUMBER.fullmatch(str(self.time(event.data)).strip()):
+        if (unit := self.find_unit(event, event.time)) is None:
+            what = f"{event.place}: the unit of `{name}` is unknown, as it is no date or Unix time"
+            raise UsageError(what, f"give `{key}` as a number in that unit")
+        is_guess = NUMBER.fullmatch(str(self.time(event.data)).strip()) and "UnixNano" not in name
+        guess = f"for `{key}`, `{name}` is read as Unix time in {unit}"
+        self.guesses += [guess] if is_guess and guess not in self.guesses else []
+        scale: int = 10 ** UNITS[unit]
+        return round((read_duration(duration) or 0) * scale, 9)
+
+    def find_unit(self, event: LogEvent, time: float | None) -> str | None:
+        """The unit of an event's time, if it is a date or a Unix time."""
+        written = self.time(event.data)
+        if time is None or (self.binding.order.time.endswith("UnixNano") and type(written) is int):
+            return None if time is None else "ns"
+        if not NUMBER.fullmatch(str(written).strip()):
             return "s"
-        for unit, places in UNITS.items():
-            if 1e9 <= event.time / 10**places < 4e9:  # from 2001 to 2096
-                self.guesses.append(f"for `uncertainty`, `{name}` is read as Unix time in {unit}")
-                return unit
-        what = f"{event.place}: the unit of `{name}` is unknown, as it is no date or Unix time"
-        raise UsageError(what, "give `uncertainty` as a number in that unit")
+        return next((x for x, n in UNITS.items() if 1e9 <= time / 10**n < 4e9), None)  # 2001-2096
 
     def end_of(self, event: LogEvent) -> float:
         """Returns the time by which an event had taken effect: its `until`, or else its time."""
@@ -398,12 +454,12 @@ class Ordering:
         if end is MISSING or end is None or self.is_ignored(event):
             return event.time
         is_start_a_text = isinstance(self.time(event.data), str)
-        end = self._seconds(end, keeps_unit=event.source in self.tables or not is_start_a_text)
+        end = self.read_time(end, keeps_unit=event.source in self.tables or not is_start_a_text)
         if end is None:
             raise UsageError(
                 f"{event.place}: `{self.binding.order.until}` is neither a number nor a date"
             )
-        return max(end, event.time)
+        return max(self._subtract_offset(event, end), event.time)
 
     def _clock_of(self, event: LogEvent, merged: bool) -> dict[str, int]:
         """Returns the vector clock of an event, which is empty if it has no clock or no node.
@@ -440,7 +496,7 @@ class Ordering:
         if isinstance(log, Log) and log.columns:
             self.tables.add(event.source)
         written = self.time(event.data)
-        t = self._seconds(written, keeps_unit=event.source in self.tables)
+        t = self.read_time(written, keeps_unit=event.source in self.tables)
         is_absent = written is MISSING or (self.by_time and written is None)
         if is_absent and (self.by_time or event.node is None):
             return last
@@ -454,7 +510,7 @@ class Ordering:
             )
         return t
 
-    def _seconds(self, t: Any, keeps_unit: bool) -> float | None:
+    def read_time(self, t: Any, keeps_unit: bool) -> float | None:
         """Converts a logged time to a number, or returns None if it is none (NaN included).
 
         A number stays as it is. A text becomes seconds: it is a date, or a number whose unit
@@ -533,6 +589,12 @@ class Ordering:
             return False
         # If the clock of f has reached the count that e has for its own node, e is a cause of f.
         return not e.clock or f.clock.get(str(e.node), -inf) < e.clock[str(e.node)]
+
+
+def add_exactly(time: float, change: Decimal) -> float:
+    """Adds without rounding, so that times which become equal are equal."""
+    exact = to_decimal(time) + change
+    return int(exact) if exact == exact.to_integral_value() else parse_float(str(exact))
 
 
 def _add_uncertainty(time: float, uncertainty: float) -> float:

@@ -105,7 +105,7 @@ class Encodings:
         shared = self.by_pattern.get("", "utf-8")
         for path in paths if paths[1:] and codecs.lookup(shared).name != "utf-8" else ():
             is_named = any(_matches(path, pattern) for pattern in self.by_pattern)
-            if not is_named and Path(path).is_file() and _has_utf8_letters(Path(path)):
+            if not is_named and _has_utf8_letters(Path(path)):
                 what = f"{path}: this file is valid UTF-8, which {shared} would garble"
                 others = (x for x in paths if not _has_utf8_letters(Path(x)))
                 advice = self.advise(str(next(others, "FILE"))).replace("NAME", shared)
@@ -118,6 +118,8 @@ def _matches(path: str | Path, pattern: str) -> bool:
 
 
 def _has_utf8_letters(path: Path) -> bool:
+    if not path.is_file():  # a pipe can be read only once
+        return False
     with suppress(UnicodeError, *DAMAGED), _open(path) as file:
         text = codecs.utf_8_decode(file.read().lstrip(CONTINUATION_BYTES))[0]
         return not (text.isascii() or text.startswith("\ufeff"))

@@ -61,9 +61,11 @@ from spectrace.core.interface.spec import (
     conjuncts,
     consume_message,
     evaluate,
+    free_names,
     ir,
     messages_in_network,
     obstacle,
+    parts,
     run,
     sort_elements,
     statements,
@@ -141,7 +143,7 @@ class SpecReasons(Reasons):
         self.machine = machine or search.machine
         self.instance = self.machine.instance
         self.display = Display(self.instance)
-        self.explainer = Explainer(self.instance)
+        self.explainer = _StateExplainer(self.instance)
         self.source = self.instance.model.source
 
     @cached_property
@@ -232,7 +234,7 @@ class SpecReasons(Reasons):
         """Returns the values that make a condition of the binding false, as a suffix."""
         # Its parts are quoted from one text, which also has the definitions that it uses.
         text = "(" + "\n" * len(self.source.lines) + comparison.text + "\n)"
-        explainer = Explainer(self.instance)
+        explainer = _StateExplainer(self.instance)
         explainer.source = replace(self.source, text=f"{self.source.text}\n{comparison.text}")
         reader = self.search.rules.phrase_reader
         reader = reader.without_names() if self.event.is_end else reader
@@ -601,3 +603,25 @@ def _if_quick() -> Iterator[None]:
 
 def _format_values(reason: Any) -> str:
     return ", ".join(f"{text} = {truncate(value, 160)}" for text, value in reason.leaf_values())
+
+
+class _StateExplainer(Explainer):
+    """Also shows the state that a quantifier reads, such as the votes that are no quorum.
+
+    A counterexample has its states beside it, but a rejection has not.
+    """
+
+    def values(self, node: Any, env: Env, world: EvaluationScope) -> tuple[tuple[str, str], ...]:
+        values = dict(super().values(node, env, world))
+        pending: list[ir.Expr] = [node] if isinstance(node, ir.Quant) else []
+        for e in pending:
+            root = e
+            while isinstance(root, ir.Apply) and root.op == "index":
+                root = root.args[0]
+            if not (isinstance(root, ir.Read) and free_names(e) <= {"", *env}):
+                pending += parts(e)
+            elif e is root:
+                values[e.var] = self.display.value(evaluate(e, env, world), e.type)
+            else:
+                values.update(self.value(e, env, world))
+        return tuple(values.items())

@@ -49,7 +49,7 @@ from spectrace.core.interface.reports import (
     mark_intended,
     truncate,
 )
-from spectrace.logs.events.binding import OrderSection
+from spectrace.logs.events.binding import BY_TIME, OrderSection
 from spectrace.logs.events.compiler import parse_expression
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expression_errors import find_misspelt_fields
@@ -68,7 +68,7 @@ from spectrace.logs.validation.rules import (
 from spectrace.logs.validation.survey import JudgedValues
 
 NO_EVENT = "none at all"
-KEYS_OF_TIME = ("uncertainty", "until", "loose", "sent", "received")  # in [order]
+KEYS_OF_TIME = ("until", "loose", "sent", "received")  # in [order]
 
 
 def list_not_checked(result: LogResult) -> list[NotChecked]:
@@ -187,12 +187,11 @@ def _list_unused_keys(result: LogResult) -> Iterator[NotChecked]:
     for key in KEYS_OF_TIME if binding.order.by != "time" else ():
         if getattr(binding.order, key) != getattr(OrderSection, key):
             reason = f"it has no effect, as the order is by {binding.order.by}"
-            remedy = 'write `by = "time"` in [order]'
             yield NotChecked(
                 Unchecked.CONFIGURATION,
                 key,
                 reason,
-                remedy,
+                BY_TIME,
                 Weight.REMARK,
                 Cause.UNUSED,
                 binding.file,

@@ -225,6 +225,11 @@ class LogSearch(PlanRunner):
             return self.greedy_order.advance(frontier, decoded)
         return self.all_orders.advance(frontier, decoded)
 
+    def take(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
+        """Like `happen`, but by the shortcut if there is one."""
+        after = self._is_ordinary(configs) and self._take_directly(configs[0], decoded)
+        return [after] if after else self.happen(configs, decoded)
+
     def _place_end(self, frontier: list[Config], decoded: DecodedEvent) -> list[Config]:
         """Checks `at_end`. If events wait in every order, `finish` has to blame one of these."""
         done = [config for config in frontier if not config.waiting]

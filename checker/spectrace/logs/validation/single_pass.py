@@ -12,7 +12,6 @@ from typing import Any, Protocol
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.logs.events.event import LogEvent
-from spectrace.logs.validation.turns import PAUSE_STEPS, Ended
 from spectrace.logs.validation import depth_first
 from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.growth import describe_growth
@@ -22,6 +21,7 @@ from spectrace.logs.validation.rules import EventRule
 from spectrace.logs.validation.search import FEW_CANDIDATES, LogSearch
 from spectrace.logs.validation.suspects import Furthest
 from spectrace.logs.validation.trail_keeper import DIAGNOSIS_EVENTS, TrailKeeper
+from spectrace.logs.validation.turns import PAUSE_STEPS, Ended
 
 READ_AHEAD = 24  # events read ahead for a diagnosis
 # A frontier of this size is reported as progress. Each further report needs ten times as many.

@@ -61,7 +61,7 @@ from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.machine import Expression, Presenter, State, Step
 from spectrace.core.interface.reports import NotChecked
 from spectrace.core.interface.runtime import Budget, perf_counter
-from spectrace.logs.events.binding import Binding
+from spectrace.logs.events.binding import Binding, OrderSection
 from spectrace.logs.events.event import LogEvent, make_end_event
 from spectrace.logs.events.expressions import FieldCompiler
 from spectrace.logs.events.order import Ordering
@@ -294,6 +294,12 @@ class Validation(ABC):
         other.logs = [MemoryLog(log, lines) for log, lines in zip(self.logs, files, strict=True)]
         return other
 
+    def with_order(self, order: OrderSection) -> Self:
+        """A validation of the same logs in another order."""
+        other = self.fork()
+        other.binding = replace(self.binding, order=order)
+        return other
+
     def follow(self, on: bool) -> None:
         """Sets whether to wait for more lines at the end of the logs."""
         for log in self.logs:
@@ -317,9 +323,21 @@ class Validation(ABC):
             assert isinstance(ended.result, LogResult)
             result = ended.result
         request.turns.close()
+        result.search.order.check_nodes(self.logs)
         result.explained = min(result.explained, result.events)  # the end is no event of the log
         result.seconds = perf_counter() - started
         return result
+
+    def rejects_within(self, steps: int) -> bool:
+        """Is the log certainly rejected, by searches that each take at most so many steps?"""
+        other = self.fork()
+        other.needs_one_explanation = False
+        other.budget = other.progress = None
+        other.furthest = Furthest()
+        turns = Turns[LogResult](other, max_pauses=steps // PAUSE_STEPS)
+        with suppress(Ended, TooManyInstances):
+            return other._decide(Request(turns, max_steps=steps)).verdict == "reject"
+        return False
 
     def _decide(self, request: Request) -> LogResult:
         """Raises Ended if a search that takes turns has decided."""
