@@ -41,8 +41,6 @@ class Zone:
 
     def join(self, other: Zone) -> Zone:
         """The smallest zone that contains both."""
-        if other is self:
-            return self
         return Zone(tuple(tuple(map(max, x, y)) for x, y in zip(self.bounds, other.bounds)))
 
     def split(self) -> list[Zone]:
