@@ -3,6 +3,7 @@
 import io
 import json
 import random
+import re
 from pathlib import Path
 
 import pytest
@@ -68,7 +69,10 @@ def test_a_log_is_the_same_at_whichever_byte_it_is_cut(seed, folder):
     rules, users, parts = draw_log(rng)
     names, declaration = rng.choice(NAMES)
     found = extract(declaration + rules + EVENTS, dict(zip(names, parts)))
-    assert (list_users(found), found.exit) == (users, 0)
+    assert list_users(found) == users
+    if found.exit:  # a cut within the last word of an event looks like a killed writer
+        assert (found.exit, [x.subject for x in found.gaps]) == (20, ["glued"])
+        assert any(re.search(rb"(login s\d |redeemed in )[^\s\"]+\Z", x) for x in parts[:2])
 
 
 @for_seeds(range(30), 3000)
@@ -94,6 +98,125 @@ HALVES = {
 def test_a_half_that_cannot_be_joined_is_a_gap(case):
     found = extract(TEXT + EVENTS, HALVES[case])
     assert found.exit == 20 and "cut" in [x.subject for x in found.gaps]
+
+
+BY = "[[event]]\nmatch.text = '^by (?P<who>\\S+)'\ngive = { ev = '1', user = 'who' }\n"
+ANN = "2026-03-04 10:00:01 INFO by Ann"
+UNTIMED = "line = '^(?P<level>\\w+) (?P<text>.*)$'\n"
+
+
+def list_gaps(found):
+    return [x.subject for x in found.gaps]
+
+
+def read_header(found):
+    return json.loads(found.text.partition("\n")[0])["not_extracted"]
+
+
+def paste(text, rules):
+    """The rules with the first code in a text."""
+    return f"{text.split('`')[1]}\n{rules}"
+
+
+def test_a_join_that_changes_an_event_is_a_gap():
+    files = {f"a.log.{n}": "Starting...\n" + ANN.replace(":01", f":0{5 - n}") for n in (1, 2)}
+    files["a.log"] = "Starting...\n"
+    found = extract(TEXT + BY, files)
+    assert found.exit == 20 and "glued" in list_gaps(found)
+    assert read_header(found)["glued"].count("INFO by AnnStarting...`") == 2
+    found = extract(TEXT + BY, {name: text + "\n" for name, text in files.items()})
+    assert (list_users(found), found.exit) == (["Ann", "Ann"], 0)
+
+
+def test_such_a_join_is_only_listed_if_the_rotation_cuts_lines():
+    later = ANN.replace(":01", ":02")
+    files = {"a.log.2": ANN, "a.log.1": "e\n" + later[:8], "a.log": later[8:] + "\n"}
+    found = extract(TEXT + BY, files)
+    assert (list_users(found), found.exit) == (["Anne", "Ann"], 0)
+    assert f"a.log.2:1 `{ANN}e`" in read_header(found)["rejoined"]
+
+
+def test_a_join_that_changes_no_event_is_no_gap():
+    found = extract(TEXT + BY, {"a.log.1": ANN + " at ho", "a.log": "me\n"})
+    assert (list_users(found), found.exit) == (["Ann"], 0)
+
+
+def test_a_half_whose_rule_fails_is_joined():
+    rules = TEXT + BY.replace("'who'", "'6 // int(who)'")
+    found = extract(rules, {"a.log.1": ANN.replace("Ann", "0"), "a.log": "2\n"})
+    assert (list_users(found), list_gaps(found)) == ([3], ["glued"])
+
+
+def test_a_whole_line_without_a_time_is_not_joined():
+    files = {"a.log.1": "INFO by Ann", "a.log": "INFO server started\nINFO by Bob\n"}
+    found = extract("one_log = [['a.log.1', 'a.log']]\n" + UNTIMED + BY, files)
+    assert (list_users(found), list_gaps(found)) == (["Ann", "Bob"], ["cut"])
+    assert "killed" in found.gaps[0].remedy and "one_log" not in found.gaps[0].remedy
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "user"),
+    [
+        ("a.log.2", "a.log", "Ann"),
+        ("a-2026-03-04.log", "a-2026-03-06.log", "Ann"),
+        ("a-2026-03-04.log", "a-2026-03-05.log", "Anne"),
+        ("a-2026-03-04.log", "a.log", "Anne"),
+    ],
+)
+def test_nothing_is_joined_across_a_missing_file(old, new, user):
+    found = extract(TEXT + BY, {old: ANN, new: "e\n" + ANN.replace(":01", ":09") + "\n"})
+    assert (list_users(found), found.exit) == ([user, "Ann"], 20)
+
+
+def test_the_advised_declaration_makes_one_log():
+    files = {"a.log.1": "INFO by Ann\n", "a.log": "INFO by Bob\n"}
+    with pytest.raises(spectrace.UsageError, match="one by itself") as error:
+        extract("one_log = ['a.log.1', 'a.log']\n" + UNTIMED + BY, files)
+    for advice in error.value.hint, extract(UNTIMED + BY, files).gaps[0].remedy:
+        found = extract(paste(advice, UNTIMED + BY), files)
+        assert (list_users(found), found.exit) == (["Ann", "Bob"], 0)
+
+
+def test_the_advice_for_halves_in_two_logs_joins_them():
+    files = {"old": LOGIN + REDEEM + REDEEM[:30], "current": REDEEM[30:]}
+    (advice,) = (x for x in extract(TEXT + EVENTS, files).gaps if x.subject == "cut")
+    found = extract(paste(advice.remedy, TEXT + EVENTS), files)
+    assert (list_users(found), found.exit) == (["Ann", "Ann"], 0)
+
+
+def test_one_pattern_keeps_the_files_of_nodes_apart():
+    for name in "n1", "n2":
+        Path(name).mkdir()
+    rules = "one_log = 'log*'\nfile = '(?P<node>n\\d)/'\n" + TEXT + BY.replace("'who'", "'node'")
+    names = ["n1/log1", "n1/log2", "n2/log1"]
+    found = extract(rules, {x: ANN.replace(":01", f":0{n}") + "\n" for n, x in enumerate(names)})
+    assert (list_users(found), found.exit) == (["n1", "n1", "n2"], 0)
+
+
+def test_a_key_that_is_learned_again_later_is_still_foreign():
+    rules = TEXT + EVENTS.replace("users[session]", "users[session] if session in users else 0")
+    later = REDEEM.replace(":03", ":08") + LOGIN.replace(":01", ":09").replace("Ann", "Bob")
+    files = {"old": LOGIN + REDEEM, "current": later}
+    found = extract(rules, files)
+    assert list_gaps(found) == ["learned"]
+    found = extract(paste(found.gaps[0].remedy, rules), files)
+    assert (list_users(found), found.exit) == (["Ann", "Ann"], 0)
+
+
+def test_an_error_that_only_a_foreign_key_causes_is_a_gap():
+    rules = TEXT + EVENTS.replace("users[session]", "1 // 0 if session in users else 0")
+    found = extract(rules, {"old": LOGIN, "current": REDEEM + REDEEM})
+    assert list_users(found) == [0, 0] and "learned" in list_gaps(found)
+
+
+def test_an_encoding_does_not_reach_a_file_of_the_same_name():
+    Path("new").mkdir()
+    text = ANN.replace("Ann", "Zoë\n")
+    files = {"a.log": text.encode("cp1252"), "new/a.log": text}
+    for rules in "", "encoding = { 'a.log' = 'cp1252' }\n":
+        with pytest.raises(spectrace.UsageError, match="UTF-8") as error:
+            extract(rules + TEXT + BY, files)
+        assert list_users(extract(paste(error.value.hint, TEXT + BY), files)) == ["Zoë", "Zoë"]
 
 
 def test_a_whole_object_needs_no_line_end():

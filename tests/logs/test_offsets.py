@@ -272,10 +272,49 @@ def test_the_advice_names_the_field_of_the_node(tmp_path):
     spec, log, binding = map(Path, write_case(tmp_path, "lock", write_turns(TURNS), ""))
     log.write_text(log.read_text().replace("node", "worker"))
     binding.write_text(binding.read_text().replace("= node", "= worker"))
-    block = read_block(spectrace.validate(spec, log, binding))
+    found = spectrace.validate(spec, log, binding)
+    assert not read_block(found)
+    assert "only if each `worker` is a machine with its own clock" in " ".join(str(found).split())
+    named = tmp_path / "named.toml"
+    named.write_text(binding.read_text() + '[order]\nnode = "worker"')
+    found = spectrace.validate(spec, log, named)
+    assert "replace the binding's [order] by:" in str(found)
+    block = read_block(found)
     assert tomllib.loads(block)["order"] == {"by": "time", "node": "worker", "uncertainty": "50ms"}
     binding.write_text(binding.read_text() + block)
     assert spectrace.validate(spec, log, binding).exit == 0
+
+
+@pytest.mark.parametrize(("other", "has_block"), [("b.log", True), ("a.log.1", False)])
+def test_a_field_is_the_node_if_each_value_has_its_own_log(other, has_block, tmp_path):
+    lines = [
+        {"i": i, "ts": x["ts"], "ev": x["ev"], "worker": x["node"], "at": f"{file}:{i}"}
+        for i, (x, file) in enumerate(zip(write_turns(TURNS), ["a.log", other, "a.log"]), 2)
+    ]
+    found = validate_shop(tmp_path, *use_workers(lines))
+    assert ('node = "worker"' in read_block(found)) == has_block
+
+
+def use_workers(lines):
+    spec = SPEC.replace("require me not in holders", "require holders == {}")
+    binding = BINDING.replace("= node", "= worker").replace('"a", "b", "c"', '"n1", "n2"')
+    return lines, "", spec, binding
+
+
+def test_the_order_is_not_blamed_for_a_line_without_a_node(tmp_path):
+    turns = [("n1", "Acquire", 0), ("n1", "Release", 1), ("n2", "Acquire", 2), ("n2", "Release", 3)]
+    lines = [{"ts": x["ts"], "ev": x["ev"], "worker": x["node"]} for x in write_turns(turns)]
+    found = validate_shop(tmp_path, *use_workers([*lines, {"ts": 1772618405, "ev": "Release"}]))
+    assert found.exit == 14 and "may be to blame" not in str(found)
+
+
+def test_offsets_are_not_advised_if_a_line_has_no_node(tmp_path):
+    turns = [(n, ev, 10 * i + t) for i in range(30) for n, ev, t in OVERLAP]
+    lines = [*write_turns(turns), {"ts": 1772619000, "ev": "Put", "k": 1}]
+    assert "max_offset" in read_block(validate_shop(tmp_path, lines[:-1], ""))
+    block = read_block(validate_shop(tmp_path, lines, ""))
+    assert "uncertainty" in block
+    assert validate_shop(tmp_path, lines, "", binding=BINDING + block).verdict == "accept"
 
 
 def test_without_times_the_advice_has_no_block(tmp_path):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 from decimal import Decimal
-from itertools import islice, starmap, takewhile
+from itertools import dropwhile, islice, starmap, takewhile
 from math import inf
 from typing import Any
 
@@ -13,6 +13,7 @@ from spectrace.core.interface.errors import UsageError
 from spectrace.logs.events.binding import Binding, format_toml
 from spectrace.logs.events.event import LogEvent, name_or_none
 from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.events.rotation import remove_rotation
 from spectrace.logs.files.lines import Log
 from spectrace.logs.files.times import UNITS
 from spectrace.logs.validation.interleavings import GaveUp, Interleaver, Point, Stamped
@@ -48,9 +49,10 @@ class OtherOrders:
         is_by_lines = order.kind == "file" and not self._binding.order.checks_clocks
         if not (order.kind == "time" or is_by_lines) or self._binding.per or stopped.event.is_end:
             return []
-        for field in self._list_node_fields():
+        is_node = {x: self._is_node(x) for x in self._list_node_fields()}
+        for field in sorted(is_node, key=lambda x: not is_node[x]):
             with suppress(GaveUp, TooManyInstances, UsageError):
-                if advice := self._try_nodes(field):
+                if advice := self._try_nodes(field, is_node[field]):
                     return advice
         return []
 
@@ -62,7 +64,17 @@ class OtherOrders:
         texts = [names["self"]] if "self" in names else names.values()
         return [x for text in texts if (x := text.rpartition("=")[2].strip()).isidentifier()]
 
-    def _try_nodes(self, field: str) -> list[str]:
+    def _is_node(self, field: str) -> bool:
+        """Does the binding say so, or are there several logs, and one for each of its values?"""
+        if self._stopped.event.node is not None or "self" in self._binding.names:
+            return True
+        get_node = self._order.reader.read_leniently(field)
+        events = self._read(0, self._stopped.event.seq + NEARBY_EVENTS)
+        files = {(name_or_none(get_node(e.data)), e.origin.rpartition(":")[0]) for e, _ in events}
+        pairs = {(node, remove_rotation(file)) for node, file in files if node is not None}
+        return 1 < len(pairs) == len(dict(pairs)) == len({log for _, log in pairs})
+
+    def _try_nodes(self, field: str, is_node: bool) -> list[str]:
         stopped, order = self._stopped, self._order
         get_node = order.reader.read_leniently(field)
         has_times = order.time(stopped.event.data) is not MISSING
@@ -82,7 +94,7 @@ class OtherOrders:
         first, configs = next((x for x in starts if x[1]), starts[-1])
         stamped = takewhile(bool, starmap(stamp, self._list_events(first, nearby)))
         events = list(filter(None, stamped))
-        if len({x.node for x in events}) < 2:
+        if len({x.node for x in events}) < 2 or events[-1].event.seq < stopped.event.seq:
             return []
         times = [x.time for x in events]
         steps = Interleaver(stopped.search, events, nearby or max(times) - min(times))
@@ -93,6 +105,9 @@ class OtherOrders:
         claim = f"this line passes in another order of nearby lines with different `{field}`"
         if not has_times:
             return [claim, "log times or message ids, and name them in [order]"]
+        if not is_node:
+            condition = f"that holds only if each `{field}` is a machine with its own clock"
+            return [claim, f"{condition}; then name that field as `node` in [order]"]
         with suppress(GaveUp):  # the following lines may need more
             further = stopped.event.seq + CONFIRMING_EVENTS
             end = steps.follow(configs, steps.whole, None, further).end or end
@@ -104,7 +119,9 @@ class OtherOrders:
         elif lag:
             keys["uncertainty"] = _format_time(steps.to_time(lag), unit)
         lines = [f"{key} = {format_toml(value)}" for key, value in keys.items()]
-        return [claim, "if their clocks may differ, write in the binding:", "[order]", *lines]
+        how = "replace the binding's [order] by" if "order" in self._binding.data() else ""
+        advice = f"if their clocks may differ, {how or 'write in the binding'}:"
+        return [claim, advice, "[order]", *lines]
 
     def _read_time(self, e: LogEvent) -> Any:
         order = self._order
@@ -124,14 +141,14 @@ class OtherOrders:
             later = self._read(last.seq + 1, last.seq + NEARBY_EVENTS)
             yield from takewhile(lambda x: (self._read_time(x[0]) or inf) <= end, later)
 
-    def _read(self, first: int, last: int) -> Iterator[tuple[LogEvent, EventRule]]:
+    def _read(self, first: int, last: int | None) -> Iterator[tuple[LogEvent, EventRule]]:
         self._validation.follow(False)
         with suppress(UsageError):
             events = islice(self._validation.search(False).order.events(self._logs), first, last)
             yield from ((e, kind) for e in events if (kind := self._stopped.search.rules.kind(e)))
 
     def _find_skew(self, get_node: Any, nearby: float | None, overtaken: int) -> Decimal | None:
-        """The least limit for constant offsets that explain the log's start, if there are any."""
+        """A limit within which constant offsets explain the log's start, if one is found."""
         stopped = self._stopped
         if not nearby or stopped.event.seq > NEARBY_EVENTS or self._binding.order.offsets:
             return None
@@ -151,7 +168,14 @@ class OtherOrders:
         zone = None
         with suppress(GaveUp):
             zone = steps.guess_offsets(self._validation.start(search), last)
-        return steps.to_time(-min(map(min, zone.bounds))) if zone else None
+        if not zone or not self._has_nodes(get_node):
+            return None
+        return steps.to_time(-min(map(min, zone.bounds)))
+
+    def _has_nodes(self, get_node: Any) -> bool:
+        """With offsets, each line from the first one with a time on needs a node."""
+        events = dropwhile(lambda x: self._read_time(x[0]) is None, self._read(0, None))
+        return all(name_or_none(get_node(e.data)) is not None for e, _ in events)
 
 
 def _measure_moves(end: Point) -> tuple[int, int]:

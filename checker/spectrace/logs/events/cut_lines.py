@@ -1,17 +1,18 @@
 """Reads the rotated files of a log as one text, in which the lines that were cut are joined.
 
 A rotation by size may cut a line anywhere. But a file also lacks its last line end if its writer
-was killed, and then the next file begins with a line of its own.
+was killed, and then the next file begins with a line of its own. A join that changes an event is
+therefore listed.
 """
 
 from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from spectrace.logs.events.line_groups import is_closed_object, join_bytes
-from spectrace.logs.events.rotation import LogFile
+from spectrace.logs.events.rotation import LogFile, lacks_file
 from spectrace.logs.files.times import DAY
 
 
@@ -20,6 +21,7 @@ class WholeLine(NamedTuple):
 
     time: float  # -inf if it has none
     is_used: bool
+    values: Any = None  # what its rule gives and learns
 
 
 class Line(NamedTuple):
@@ -37,6 +39,7 @@ class RotatedLines:
 
     read_file: gives the lines of one file.
     parse: returns None for a text that is no whole line.
+    is_untimed_line: whether a text has the format of rules without times.
     """
 
     def __init__(
@@ -44,10 +47,12 @@ class RotatedLines:
         files: list[LogFile],
         read_file: Callable[[LogFile], Iterable[str]],
         parse: Callable[[str], WholeLine | None],
+        is_untimed_line: Callable[[str], bool],
     ) -> None:
         self._files = files
         self._read_file = read_file
         self._parse = parse
+        self._is_untimed_line = is_untimed_line
         self._starts: list[tuple[int, Line]] = []  # each file's first line, by its overall number
         self.count = 0
         self.open_end = 0  # the overall number of the last line, if it has no end
@@ -55,6 +60,8 @@ class RotatedLines:
         self.open: Line | None = None  # the latest line, if it has no end
         self.tails: set[str] = set()  # the places of all lines without an end
         self.halves: list[str] = []  # the places of those that could not be joined
+        self.changed: list[Line] = []  # joined lines, of which a half alone is another event
+        self.has_sure_cut = False  # a join has made a line or an event of what was none
 
     def __iter__(self) -> Iterator[str]:
         has_cuts = False
@@ -69,6 +76,7 @@ class RotatedLines:
                 if (tail := self.open) and self._can_join(tail, line):
                     line = tail._replace(text=join_bytes([tail.text, text]))
                     has_cuts = True
+                    self._judge_join(tail.text, text, line)
                 elif tail:
                     if not is_closed_object(tail.text):
                         self.halves.append(tail.place)
@@ -86,6 +94,16 @@ class RotatedLines:
             yield self._count(self.open)
         if has_cuts and self.first and self._is_half(self.first):
             self.halves.append(self.first.place)  # the file before it was deleted
+
+    def _judge_join(self, tail: str, head: str, joined: Line) -> None:
+        if not (whole := self._parse(joined.text)):
+            return
+        before, after = self._parse(tail), self._parse(head)
+        changes_tail = before and before.is_used and before != whole
+        if changes_tail or (after and after.is_used and after.values != whole.values):
+            self.changed.append(joined)
+        elif not before or before.is_used != whole.is_used:
+            self.has_sure_cut = True
 
     def _count(self, line: Line) -> str:
         self.count += 1
@@ -109,7 +127,9 @@ class RotatedLines:
 
     def _can_join(self, tail: Line, head: Line) -> bool:
         """A join must not turn an event into a line that the rules skip."""
-        if not self._continues(tail, head) or tail.file.is_apart_from(head.file):
+        if lacks_file(self._files, tail.file, head.file) or self._is_untimed_line(head.text):
+            return False
+        if not self._continues(tail, head):
             return False
         joined = join_bytes([tail.text, head.text])
         return self._is_used(joined) or not (self._is_used(tail.text) or self._is_used(head.text))

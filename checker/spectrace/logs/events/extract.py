@@ -29,7 +29,7 @@ import json
 import os
 import re
 from collections import defaultdict, deque
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from contextlib import suppress
 from copy import deepcopy
 from dataclasses import dataclass
@@ -130,6 +130,7 @@ def extract_events(
             readers = [_LogReader(rules, files, report, stdin) for files in by_time]
             logs = [reader.read() for reader in readers]
         _list_halves(readers, report)
+        _list_joins(readers, report)
         for reader in readers:
             reader.note_foreign_keys([x for x in readers if x is not reader])
         for subject, place in report.notices.list_losses():
@@ -180,12 +181,24 @@ def _list_halves(readers: list[_LogReader], report: ExtractionReport) -> None:
     """Lists the parts of lines that could not be joined. Raises UsageError for another bad line."""
     halves = [place for reader in readers for place in reader.lines.halves]
     for one, other in permutations(readers, 2):
-        halves += one.lines.list_shared_halves(other.lines)
+        if shared := one.lines.list_shared_halves(other.lines):
+            halves += shared
+            report.advise_one_log("cut", [x.name for x in one.files + other.files])
     for place in dict.fromkeys(halves):
         report.note("cut", "parts of lines that a rotation may have cut", place)
     for reader in readers:
         for place in (x for x in reader.errors if x not in halves):
             raise reader.errors[place]
+
+
+def _list_joins(readers: list[_LogReader], report: ExtractionReport) -> None:
+    """Lists the joins that change an event. They are gaps, unless the log's rotation cuts lines."""
+    for subject, is_sure in ("glued", False), ("rejoined", True):
+        lines = [x for r in readers if r.lines.has_sure_cut == is_sure for x in r.lines.changed]
+        shown = ", ".join(f"{x.place} `{escape_controls(x.text.strip())}`" for x in lines)
+        for line in lines:
+            problem = f"lines joined from two files, though a half is an event too, as {shown}"
+            report.note(subject, problem, line.place)
 
 
 def _keep_times_apart(events: list[ExtractedEvent]) -> None:
@@ -349,7 +362,7 @@ class _LogReader:
         self.rules = rules
         self.files = files
         self.file = files[0]  # that is being read
-        self.lines = RotatedLines(files, self._read_file, self._parse)
+        self.lines = RotatedLines(files, self._read_file, self._parse, self._is_untimed_line)
         self.report = report
         self.stdin = stdin
         self.groups = LineGroups(rules)
@@ -371,6 +384,7 @@ class _LogReader:
         self.errors: dict[str, UsageError] = {}
         self._named = {file: file.read_groups(rules) for file in files}
         self.events: list[ExtractedEvent] = []
+        self.first_keys: set[tuple[str, Any]] | None = None  # that its first used line has learned
         self.lacks_values = False  # an event lacks a field, or a table an entry
 
     def read(self) -> list[ExtractedEvent]:
@@ -392,33 +406,41 @@ class _LogReader:
             self.report.empty_logs[self.files[-1].name] = self.has_other_lines
         for subject, problem in list_doubts(self.files):
             self.report.note(subject, problem, self.files[-1].name)
+            if subject == "one log":
+                self.report.advise_one_log(subject, [x.name for x in self.files])
         return events
 
     def note_foreign_keys(self, others: list[_LogReader]) -> None:
         """Lists an event that depends on a key which another log has learned.
 
         That log may be an older file of this one. A missing value would then match any. A default
-        for an unknown key is the user's choice, unless the other log ends before this one.
+        for an unknown key is the user's choice, unless the other log ends before this one. A key
+        that the first used line learns is the log's own, as that of a running value is.
         """
-        if self.lacks_values:
-            fields = {x.fields["at"]: x.fields.keys() for x in self.events}
-            for x in self._read_again(others, {}):
-                if not x.fields.keys() <= fields.get(x.fields["at"], set()):
-                    self.report.note("learned", FOREIGN_KEY, x.fields["at"])
-                    return
+        if place := self._find_foreign_key(others):
+            self.report.note("learned", FOREIGN_KEY, place)
+            other = next((x for x in others if self._find_foreign_key([x])), others[0])
+            logs = sorted((other, self), key=lambda x: x.events[0].time if x.events else -inf)
+            self.report.advise_one_log("learned", [x.name for log in logs for x in log.files])
+
+    def _find_foreign_key(self, others: list[_LogReader]) -> str | None:
+        before = {x.fields["at"]: x.fields | {"ts": 0} for x in self.events}
         start = self.events[0].time if self.events else inf
         older = [x for x in others if not x.events or x.events[-1].time <= start + MAX_OVERLAP]
-        before = {x.fields["at"]: x.fields | {"ts": 0} for x in self.events}
-        for x in self._read_again(older, self.tables):
-            if x.fields | {"ts": 0} != before.get(x.fields["at"]):
-                self.report.note("learned", FOREIGN_KEY, x.fields["at"])
-                return
+        try:
+            for x in self._read_again(others, ()) if self.lacks_values else ():
+                if not x.fields.keys() <= before.get(x.fields["at"], {}).keys():
+                    return str(x.fields["at"])
+            again = (x.fields | {"ts": 0} for x in self._read_again(older, self.first_keys or ()))
+            return next((str(x["at"]) for x in again if x != before.get(x["at"])), None)
+        except UsageError:  # only a foreign key can have caused it
+            return self.files[-1].name
 
-    def _read_again(self, others: list[_LogReader], own: dict[str, Any]) -> list[ExtractedEvent]:
+    def _read_again(self, others: list[_LogReader], own: Container[Any]) -> list[ExtractedEvent]:
         """The events if the tables began with the keys of other logs, except those in `own`."""
         again = _LogReader(self.rules, self.files, ExtractionReport(self.rules), self.stdin)
         for name, table in (item for other in others for item in other.tables.items()):
-            again.tables[name] |= {k: v for k, v in table.items() if k not in own.get(name, ())}
+            again.tables[name] |= {k: v for k, v in table.items() if (name, k) not in own}
         return again.read() if any(again.tables.values()) else []
 
     def _read_events(self) -> Iterator[ExtractedEvent]:
@@ -470,12 +492,27 @@ class _LogReader:
                 written = (
                     self.rules.time(found[1] if found else fields) if self.rules.time else MISSING
                 )
+                values = found and self._read_values(*found)
                 if written is MISSING:
-                    return WholeLine(-inf, True) if found else None
+                    return WholeLine(-inf, True, values) if found else None
                 # A reader of times remembers their format and unit.
                 time = deepcopy(self.rules.times).after(written, self.time)
-                return None if time is None else WholeLine(time, bool(found))
+                return None if time is None else WholeLine(time, bool(found), values)
         return None
+
+    def _read_values(self, index: int, fields: dict[str, Any]) -> Any:
+        rule = self.rules.events[index]
+        given = self.rules.give | rule.give if rule.give else {}
+        try:
+            return index, [get(fields) for get in chain(given.values(), *rule.learn.values())]
+        except ExpressionError:
+            return index
+
+    def _is_untimed_line(self, text: str) -> bool:
+        """A pattern of `line` that fits a single letter says nothing about a text."""
+        split = LineGroups(self.rules).split
+        has_format = self.rules.line and not self.rules.time and split("x") is None
+        return bool(has_format) and split(COLOUR.sub("", text.rstrip("\r\n"))) is not None
 
     def _replace_undecoded(self, record: TextRecord, context: dict[str, Any]) -> TextRecord:
         """Raises UsageError unless no rule would use the line, whatever its wrong bytes mean."""
@@ -636,6 +673,8 @@ class _LogReader:
             (table, key_of(get_key(fields)), _copy(get_value(fields)))
             for table, (get_key, get_value) in rule.learn.items()
         ]
+        if self.first_keys is None:
+            self.first_keys = {(table, key) for table, key, _ in learned}
         for table, key, value in learned:
             self.tables[table][key] = value
             self.lacks_values |= key is MISSING or _has_missing(value)

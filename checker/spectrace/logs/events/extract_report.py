@@ -8,6 +8,8 @@ A rule makes events if it has a `give`, and only stores values for later lines i
 
 from __future__ import annotations
 
+import glob
+import json
 import re
 from collections import Counter
 from dataclasses import dataclass, field, replace
@@ -33,9 +35,9 @@ REMEDIES = {
     "midnight": "log the dates",
     "autumn": "log the offsets",
     "rotated": "give that file too, even if it is empty",
-    "one log": "list them oldest first in `one_log` if they are one log, and otherwise rename them",
-    "cut": "give all files of the log, and name them in `one_log` of the rules",
-    "learned": "if they are one log, name their files in `one_log` of the rules",
+    "cut": "give any missing file; if none is missing, a writer may have been killed there",
+    "glued": "if a writer was killed there, end its file with a line end",
+    "rejoined": "if a writer was killed there, end its file with a line end",
     "sorted": "set `sort` in the rules",
 }
 REMEDIES |= dict.fromkeys(("zeros", "null", "joined", "truncated", "dropped"), "correct the log")
@@ -59,6 +61,7 @@ class ExtractionReport:
     cut_lines: Tally = field(default_factory=Tally)  # last ones that no rule matches
     suspects: dict[str, str] = field(default_factory=dict)
     notices: LossNotices = field(default_factory=LossNotices)
+    remedies: dict[str, str] = field(default_factory=dict)  # those that name files, by subject
 
     def clear(self) -> None:
         vars(self).update(vars(ExtractionReport(self.rules)))
@@ -85,6 +88,12 @@ class ExtractionReport:
         """Counts a problem. `subject` is the name by which `not_checked` can declare it."""
         self.problems.setdefault((subject, problem), Tally()).add(place)
 
+    def advise_one_log(self, subject: str, names: list[str]) -> None:
+        """The first item of `one_log` that matches a file applies, so the others can stay."""
+        logs = json.dumps([[*map(glob.escape, names)], *self.rules.one_log], ensure_ascii=False)
+        advice = f"if these are one log, oldest first, write `one_log = {logs}` in the rules"
+        self.remedies.setdefault(subject, advice)
+
     def warnings(self) -> list[str]:
         return [entry.warning for entry in self.list_not_checked() if entry.warning]
 
@@ -102,7 +111,7 @@ class ExtractionReport:
                 Unchecked.EVENT,
                 x,
                 text,
-                REMEDIES.get(DROPPED if x.startswith(DROPPED) else x, remedy),
+                (REMEDIES | self.remedies).get(DROPPED if x.startswith(DROPPED) else x, remedy),
                 Weight.GAP if is_loss else Weight.REMARK,
                 Cause.LOST,
                 warning=text,

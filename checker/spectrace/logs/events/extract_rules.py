@@ -20,6 +20,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, field
 from functools import cached_property
+from json import dumps
 from pathlib import Path
 from typing import Any
 
@@ -375,6 +376,14 @@ class _RuleParser:
         if not all(isinstance(x, str) and Path(x).parts for log in logs for x in log):
             hint = 'for example `one_log = ["a/*.txt", ["b.log.old", "b.log"]]`'
             raise self.source.error("`one_log` should list patterns of file names", "one_log", hint)
+        texts = [x for x in items if isinstance(x, str)]
+        names = [x for x in texts if not set(x) & set("*?[")]
+        if names and items[1:]:
+            log = names if names[1:] else texts
+            nested = dumps([log, *(x for x in items if x not in log)], ensure_ascii=False)
+            what = f"each item of `one_log` is a log, so `{names[0]}` would be one by itself"
+            hint = f"list the files of a log together, oldest first: `one_log = {nested}`"
+            raise self.source.error(what, "one_log", hint)
         return logs
 
     def encoding(self) -> Encodings:

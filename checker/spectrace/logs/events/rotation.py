@@ -9,7 +9,9 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass
+from datetime import date as Date
 from itertools import pairwise
 from pathlib import Path
 from typing import Any
@@ -50,11 +52,18 @@ class LogFile:
     def is_current(self) -> bool:
         return self.number is None and not self.date
 
-    def is_apart_from(self, other: LogFile) -> bool:
-        """Do the numbers show that a file is missing between these?"""
-        if self.date != other.date or self.number is None or self.number >= MAX_ROTATIONS:
+    def is_apart_from(self, other: LogFile, ends_at_one: bool) -> bool:
+        """Do the dates or numbers show that a file is missing between this one and the next?"""
+        if self.date != other.date:
+            with suppress(ValueError):  # the current file has no date
+                one, two = (Date.fromisoformat(x.date.replace("-", "")[:8]) for x in (self, other))
+                return abs((two - one).days) > 1
             return False
-        return other.number is not None and abs(self.number - other.number) > 1
+        if self.number is None or self.number >= MAX_ROTATIONS:
+            return False
+        if other.number is None:
+            return ends_at_one and self.number > 1
+        return abs(self.number - other.number) > 1
 
     def read_groups(self, rules: ExtractionRules) -> dict[str, Any]:
         """The groups that `file` matches in the shortest matching suffix of the log's path."""
@@ -64,6 +73,23 @@ class LogFile:
             return match.groupdict()
         what = f"its name does not match `file` of {rules.name}: {rules.file.pattern}"
         raise UsageError(f"{self.path}: {what}")
+
+
+def lacks_file(files: list[LogFile], first: LogFile, last: LogFile) -> bool:
+    """Is a file missing between two of a log?"""
+    numbers = [x.number for x in files if x.number is not None]
+    ends_at_one = not first.date and numbers[:1] >= numbers[-1:]
+    between = files[files.index(first) : files.index(last) + 1]
+    return any(x.is_apart_from(y, ends_at_one) for x, y in pairwise(between))
+
+
+def remove_rotation(name: str) -> Path:
+    """The current file of the log, if this name is that of a rotated file."""
+    path = _remove_compression(Path(name))
+    matches = (x.fullmatch(path.name) for x in ROTATED)
+    return next(
+        (path.with_name(x["log"] + x["ext"]) for x in matches if x and (x["n"] or x["date"])), path
+    )
 
 
 def _match_file(rules: ExtractionRules, path: Path) -> re.Match[str] | None:
@@ -107,7 +133,21 @@ def group_by_name(rules: ExtractionRules, files: list[LogFile]) -> list[list[Log
         if declared := _find_declaration(rules, path):
             key, file.declared = declared[0], declared
         logs.setdefault(key, []).append(file)
-    return [_order(rules, files) for files in logs.values()]
+    return [_order(rules, x) for files in logs.values() for x in _split_nodes(rules, files)]
+
+
+def _split_nodes(rules: ExtractionRules, files: list[LogFile]) -> list[list[LogFile]]:
+    """One pattern of `one_log` may match the files of several nodes, which `file` tells apart."""
+    if not (files[0].declared and rules.reads_file):
+        return [files]
+    nodes: dict[Any, list[LogFile]] = {}
+    for file in files:
+        match = _match_file(rules, file.log) or _match_file(rules, file.path)
+        names = file.log.name, file.path.name  # by default, `file` takes the whole name
+        key = tuple(x for x in match.groupdict().values() if x not in names) if match else None
+        nodes.setdefault(key, []).append(file)
+    pairs = {(x.declared, key) for key, own in nodes.items() if key is not None for x in own}
+    return list(nodes.values()) if len(pairs) > len(dict(pairs)) else [files]
 
 
 def _find_declaration(rules: ExtractionRules, path: Path) -> tuple[int, int] | None:

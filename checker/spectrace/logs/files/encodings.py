@@ -20,6 +20,7 @@ import shlex
 import zlib
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from contextvars import ContextVar
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, BinaryIO
@@ -55,6 +56,7 @@ SWAPPED = re.compile("[\u0a00\ufffe]")  # no characters: a line feed or a mark w
 UNDECODED = re.compile("[\udc80-\udcff]")  # what `surrogateescape` makes of a byte
 CONTINUATION_BYTES = bytes(range(0x80, 0xC0))  # of a character that a rotation has cut
 CONVERT = "if it has several encodings, convert its parts with `iconv`"
+_GIVEN: ContextVar[Sequence[str | Path]] = ContextVar("given_logs", default=())
 UNREADABLE = "bytes that are no text, such as zeros, are skipped; lines may be missing there"
 
 
@@ -85,12 +87,19 @@ class Encodings:
         return Encodings(arguments.LOG_ENCODING.get() or {})
 
     def find(self, path: str | Path) -> str | None:
-        named = (x for pattern, x in self.by_pattern.items() if _matches(path, pattern))
-        return next(named, self.by_pattern.get(""))
+        return self.by_pattern.get(self._find_pattern(path))
+
+    def _find_pattern(self, path: str | Path) -> str:
+        return next((x for x in self.by_pattern if _matches(path, x)), "")
 
     def advise(self, name: str) -> str:
-        """How to declare the encoding of this file alone, since others may differ."""
+        """How to declare the encoding of this file alone, since others may differ.
+
+        `a.log` also matches `new/a.log`, so it may need its whole path.
+        """
         pattern = glob.escape("-" if name == "<stdin>" else name)
+        if len({Path(x).absolute() for x in _GIVEN.get() if _matches(x, pattern)}) > 1:
+            pattern = glob.escape(str(Path(name).absolute()))
         if self.is_in_rules:
             entry = f'{json.dumps(pattern, ensure_ascii=False)} = "NAME"'
             how = f"in the rules, as in `encoding = {{ {entry} }}`"
@@ -102,12 +111,15 @@ class Encodings:
 
     def check_shared(self, paths: Sequence[str | Path]) -> None:
         """Raises UsageError if one encoding for several files would garble one that is UTF-8."""
-        shared = self.by_pattern.get("", "utf-8")
-        for path in paths if paths[1:] and codecs.lookup(shared).name != "utf-8" else ():
-            is_named = any(_matches(path, pattern) for pattern in self.by_pattern)
-            if not is_named and _has_utf8_letters(Path(path)):
+        _GIVEN.set(paths)
+        patterns = {x: self._find_pattern(x) for x in paths}
+        for path, pattern in patterns.items():
+            shared = self.by_pattern.get(pattern, "utf-8")
+            matched = [x for x in paths if not pattern or _matches(x, pattern)]
+            is_shared = matched[1:] and codecs.lookup(shared).name != "utf-8"
+            if is_shared and _has_utf8_letters(Path(path)):
                 what = f"{path}: this file is valid UTF-8, which {shared} would garble"
-                others = (x for x in paths if not _has_utf8_letters(Path(x)))
+                others = (x for x in matched if not _has_utf8_letters(Path(x)))
                 advice = self.advise(str(next(others, "FILE"))).replace("NAME", shared)
                 raise UsageError(what, advice.replace("this file", "each file that needs it"))
 
