@@ -46,6 +46,7 @@ from spectrace.logs.events.binding import Binding, OrderSection
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.regex import limit_search_time
 from spectrace.logs.files import otlp
+from spectrace.logs.files.encodings import Encodings
 from spectrace.logs.files.following import FollowedLog, is_stdin_ndjson
 from spectrace.logs.files.lines import Log, json_text
 from spectrace.logs.files.output import validate_output_path
@@ -56,6 +57,7 @@ from spectrace.logs.spec.keys.keyed_binding import validation_of_one_key
 from spectrace.logs.spec.keys.keyed_search import KeyedSearch
 from spectrace.logs.spec.validation import SpecValidation
 from spectrace.logs.validation.growth import describe_position
+from spectrace.logs.validation.offsets import find_offsets
 from spectrace.logs.validation.results import LogResult
 from spectrace.logs.validation.validate import Validation
 
@@ -77,6 +79,9 @@ class Progress:
         self.rejection: Callable[[Diagnose], LogReport] | None = None
         self._shown: LogEvent | None = None
         self.postpone()
+
+    def note_running(self, validation: Validation) -> None:
+        self.validation = validation
 
     def postpone(self) -> None:
         self._next_report = perf_counter() + PROGRESS_SECONDS
@@ -118,7 +123,8 @@ class ValidateOptions:
         validation.progress = self.progress.show
         validation.show_furthest = self.progress.show_furthest
         validation.show_position = self.progress.show_position
-        self.progress.validation = validation
+        validation.note_running = self.progress.note_running
+        self.progress.note_running(validation)
         validation.budget = self.budget
         validation.explains = self.explains
         validation.needs_one_explanation = True
@@ -233,6 +239,7 @@ def _validate(options: ValidateOptions) -> Validated:
     if options.per:
         options.spec.require_model("--per")
     traces = options.traces
+    Encodings.from_option().check_shared(traces)
     if options.follow:
         if len(traces) > 1:
             raise UsageError("--follow takes one file, or `-`")
@@ -318,6 +325,8 @@ def _is_decided_early(binding: Binding) -> bool:
 
 def _follow(binding: Binding, options: ValidateOptions) -> LogReport:
     """Reads a growing log until Ctrl-C, until a line is rejected, or until a pipe ends."""
+    if binding.order.offsets:
+        raise binding.error("`offsets` need a finished file, and not --follow", "offsets")
     if binding.per:  # before the wait for a first line
         check_sort(options.spec.require_model("`per`"), binding.per)
     echo_ends = inf
@@ -392,8 +401,9 @@ def _validate_whole(binding: Binding, logs: list[Log], options: ValidateOptions)
         return _report(options, logs, validation.run(_is_open(logs[0])))
 
     log = logs[0]
+    finds_offsets = binding.order.max_offset and binding.order.by == "time"
     if not isinstance(log, FollowedLog):
-        return run(make())
+        return _report(options, logs, find_offsets(make())) if finds_offsets else run(make())
     report = _run_with_growing_sizes(make, run, log)
     result = report.result
     if log.source.has_ended and result.verdict != "accept" and result.search.reorders:

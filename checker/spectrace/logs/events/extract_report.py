@@ -8,6 +8,8 @@ A rule makes events if it has a `give`, and only stores values for later lines i
 
 from __future__ import annotations
 
+import glob
+import json
 import re
 from collections import Counter
 from dataclasses import dataclass, field, replace
@@ -22,6 +24,7 @@ from spectrace.core.interface.reports import (
     format_count,
     mark_intended,
     narrow_title,
+    truncate,
 )
 from spectrace.logs.events.extract_rules import ExtractionRules
 from spectrace.logs.events.loss_notices import DROPPED, LossNotices
@@ -32,7 +35,9 @@ REMEDIES = {
     "midnight": "log the dates",
     "autumn": "log the offsets",
     "rotated": "give that file too, even if it is empty",
-    "one log": "declare it if they are one log, and otherwise rename them",
+    "cut": "give any missing file; if none is missing, a writer may have been killed there",
+    "glued": "if a writer was killed there, end its file with a line end",
+    "rejoined": "if a writer was killed there, end its file with a line end",
     "sorted": "set `sort` in the rules",
 }
 REMEDIES |= dict.fromkeys(("zeros", "null", "joined", "truncated", "dropped"), "correct the log")
@@ -56,6 +61,7 @@ class ExtractionReport:
     cut_lines: Tally = field(default_factory=Tally)  # last ones that no rule matches
     suspects: dict[str, str] = field(default_factory=dict)
     notices: LossNotices = field(default_factory=LossNotices)
+    remedies: dict[str, str] = field(default_factory=dict)  # those that name files, by subject
 
     def clear(self) -> None:
         vars(self).update(vars(ExtractionReport(self.rules)))
@@ -73,12 +79,20 @@ class ExtractionReport:
         if len(self.suspects) < MAX_SUSPECTS and (rule := self.rules.find_possible_rule(text)):
             declaration = narrow_title("event unreadable", re.sub(r"\d+", "N", text.strip()))
             if declaration not in self.rules.not_checked:
-                where = self.rules.place_of(rule)
-                self.suspects.setdefault(declaration, f"{place} might be an event of {where}")
+                where, shown = self.rules.place_of(rule), truncate(text.strip(), 60)
+                self.suspects.setdefault(
+                    declaration, f"{place} `{shown}` might be an event of {where}"
+                )
 
     def note(self, subject: str, problem: str, place: str) -> None:
         """Counts a problem. `subject` is the name by which `not_checked` can declare it."""
         self.problems.setdefault((subject, problem), Tally()).add(place)
+
+    def advise_one_log(self, subject: str, names: list[str]) -> None:
+        """The first item of `one_log` that matches a file applies, so the others can stay."""
+        logs = json.dumps([[*map(glob.escape, names)], *self.rules.one_log], ensure_ascii=False)
+        advice = f"if these are one log, oldest first, write `one_log = {logs}` in the rules"
+        self.remedies.setdefault(subject, advice)
 
     def warnings(self) -> list[str]:
         return [entry.warning for entry in self.list_not_checked() if entry.warning]
@@ -97,7 +111,7 @@ class ExtractionReport:
                 Unchecked.EVENT,
                 x,
                 text,
-                REMEDIES.get(DROPPED if x.startswith(DROPPED) else x, remedy),
+                (REMEDIES | self.remedies).get(DROPPED if x.startswith(DROPPED) else x, remedy),
                 Weight.GAP if is_loss else Weight.REMARK,
                 Cause.LOST,
                 warning=text,
@@ -161,9 +175,10 @@ class ExtractionReport:
             if self.suspects:
                 # Any one of `declare_as` would excuse the entry, so none may be declared yet.
                 rest = {entry.declaration}.difference(self.rules.not_checked)
+                shown = ", and ".join([*self.suspects.values()][:3])
                 entry = replace(
                     entry,
-                    reason=", and ".join([reason, *self.suspects.values()][:4]),
+                    reason=f"{reason.partition(' (')[0]}, of which {shown}",
                     remedy="add its format to `line`",
                     weight=Weight.GAP,
                     declare_as=(*self.suspects, *rest),

@@ -33,7 +33,7 @@ from typing import Any, BinaryIO
 
 import msgspec
 
-from spectrace.core.interface.errors import UsageError, arguments, describe_error, not_a_file
+from spectrace.core.interface.errors import UsageError, describe_error, not_a_file
 from spectrace.core.interface.files import (
     MAX_NESTING,
     TOO_DEEP,
@@ -49,6 +49,7 @@ from spectrace.logs.files import otlp
 from spectrace.logs.files.encodings import (
     DAMAGED,
     UNREADABLE,
+    Encodings,
     LineCleaner,
     encoding_error,
     open_clean,
@@ -72,7 +73,7 @@ START_BYTES = 4096  # that tell the layout of a file
 PREFIX = "prefix"  # the field for the text before the JSON of a line
 NOT_EXTRACTED = "not_extracted"  # the field in which `extract` says what it has left out
 NO_LOSSES = "no_losses"  # and that with the subjects for which it has lost no event
-REMARKS = ("autumn", "earlier", "midnight", "order", "own at", "pair", "sorted")
+REMARKS = ("autumn", "earlier", "midnight", "order", "own at", "pair", "rejoined", "sorted")
 MAY_LOSE = ("unreadable", "truncated")  # subjects that are a loss for only some lines
 NO_EVENTS = "no events"  # narrows their declaration to the other lines
 ADDED_FIELDS = frozenset(["i", "ts", "at"])  # by `extract`
@@ -138,7 +139,7 @@ class Log(metaclass=_LogType):
         self.follow = False  # a `FollowedLog` then waits for more lines at its end
         self.interrupted = False  # the user has interrupted that wait
         self.flattens_otlp = True  # a line is a span, and not a whole request
-        self.encoding = arguments.LOG_ENCODING.get()
+        self.encoding = Encodings.from_option().find(name)
         # Is a line left out, whatever its wrong bytes mean? Any other line with some is refused.
         self.is_unused: Callable[[dict[str, Any]], bool] = lambda _: False
         self._has_wrong_cells = False
