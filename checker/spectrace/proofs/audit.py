@@ -44,12 +44,12 @@ from spectrace.core.interface.search import (
     with_unlimited_capacities,
 )
 from spectrace.core.interface.spec import (
-    NOT_ENDED,
     UNLIMITED_CAPACITIES,
     Instance,
     Model,
     NoInitialValue,
     SpecMachine,
+    frames,
     ir,
 )
 from spectrace.proofs.encoding_audit import EncodingAudit, EncodingAuditor
@@ -205,7 +205,9 @@ class ClaimSearch(ReferenceSearch):
         if is_general:  # its numbers have no limit, but those of the interpreter do
             limits = (ir.ErrorKind.NETWORK_FULL, ir.ErrorKind.OVERFLOW)
             model = model._replace(  # and the theorem assumes that a `while` ends
-                excuses=lambda error: error.cause.kind in limits or NOT_ENDED in error.cause.text
+                excuses=lambda error: (
+                    error.cause.kind in limits or frames.is_endless(error.cause.text)
+                )
             )
         super().__init__(model, meter, claim.max_depth)
         self.instance = instance

@@ -42,13 +42,9 @@ from spectrace.core.interface.spec import (
     free_names,
     fresh_name,
     ir,
-    map_block,
-    prime,
     restart_of,
     rewrite,
-    rewrite_statements,
     statements,
-    subst,
     types,
     walk_with_definitions,
 )
@@ -264,9 +260,9 @@ class _CutStep:
                 yield from self._list_live(s.orelse, scope, after)
             elif isinstance(s, ir.For) and self._is_cut(s):
                 counters, stop = self._start(s)
-                after |= _list_free(_strip_counter(s)) | free_names(stop)
+                after |= _list_free(frames.strip_counter(s)) | free_names(stop)
                 yield from (*counters, *(scope & after))
-                yield from self._list_live(_strip_counter(s), scope | {s.name}, after)
+                yield from self._list_live(frames.strip_counter(s), scope | {s.name}, after)
 
     def _start(self, loop: ir.For) -> tuple[Scope, ir.Expr]:
         """Returns the first values of the locals that drive a loop, and the end of its range."""
@@ -321,7 +317,7 @@ class _CutStep:
         if exits := loop.exits if isinstance(loop, ir.Loop) else []:
             again = (ir.IfStmt(_any_of(ir.Local(types.BOOL, x) for x in exits), rest, again),)
         inner = scope | {each.name: each} if firsts else scope
-        one_round = (*head, *self._translate(_strip_counter(loop), inner, again))
+        one_round = (*head, *self._translate(frames.strip_counter(loop), inner, again))
         body = (*known, ir.IfStmt(goes_on, one_round, rest)) if firsts else one_round
         assert loop.span
         name = f"{ROUND}{self.model.source.place(loop.span)[1].line} of {self.action.name}"
@@ -370,14 +366,7 @@ class _CutStep:
     def _rename(self, body: Block) -> Block:
         """Moves the locals that were variables already into the frame, where a lemma sees them."""
         names = {key: x.name for key, x in self.variables.items() if key in self.assigned}
-
-        def rename[T: ir.Node](x: T) -> T:
-            is_access = isinstance(x, ir.Read | ir.Assign)
-            return replace(x, var=names.get(x.var, x.var)) if is_access else x  # type: ignore
-
-        return map_block(
-            rewrite_statements(body, lambda s: [rename(s)]), partial(rewrite, f=rename)
-        )
+        return frames.rename_variables(body, names)
 
     def list_variables(self) -> Iterator[VarDecl]:
         return (x for key, x in self.variables.items() if key in self.used | self.assigned)
@@ -414,14 +403,6 @@ class _CutStep:
         for name, value in reversed(list(zip(names, (*call.args, *held), strict=True))):
             body = ir.Let(body.type, name, value, body)
         return body
-
-
-def _strip_counter(loop: ir.For) -> Block:
-    """The body of a loop. A `while` loses its check of the number of rounds."""
-    if not frames.is_while(loop):
-        return loop.body
-    body = map_block(loop.body, partial(rewrite, f=frames.drop_limit))
-    return map_block(body, lambda e: subst(e, {loop.name: ONE}))
 
 
 class _Lowering:
@@ -501,7 +482,10 @@ class _Lowering:
             whole = rewrite(claim, partial(step.read_before, own))
             each = _quantify("forall", own, ir.If(types.BOOL, step.has_paused(own), whole, TRUE))
             result = ir.If(types.BOOL, step.is_running(), each, result, span=claim.span)
-        return ir.If(types.BOOL, prime(self.is_busy), TRUE, result, span=claim.span)
+        after = rewrite(
+            self.is_busy, lambda x: replace(x, primed=True) if type(x) is ir.Read else x
+        )
+        return ir.If(types.BOOL, after, TRUE, result, span=claim.span)
 
     def _delay_discard(self, action: Action) -> Action:
         """A message is discarded only for what a whole step has done."""

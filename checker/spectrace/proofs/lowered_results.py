@@ -7,7 +7,6 @@ from functools import partial
 
 from spectrace.core.interface.search import Verdict
 from spectrace.core.interface.spec import (
-    MAX_ROUNDS,
     Instance,
     SpecReport,
     frames,
@@ -54,10 +53,7 @@ def _describe_loops(real: Instance, lowered: Instance) -> list[str]:
     nodes = walk_with_definitions(model, *model.actions, *restarts)
     loops = (x for x in nodes if isinstance(x, ir.For | ir.Reduce) and x.span in spans)
     places = dict.fromkeys(model.place(x) for x in loops if frames.is_while(x))
-    return [
-        f"assuming that the `while` at {place} ends within {MAX_ROUNDS:,} rounds"
-        for place in places
-    ]
+    return [f"assuming that the `while` at {place} ends {frames.IN_TIME}" for place in places]
 
 
 def _find_paused_lemma(report: SpecReport) -> ir.Node | None:

@@ -45,7 +45,6 @@ if TYPE_CHECKING:
     # The text of a spec
     from spectrace.core.spec.language import syntax
     from spectrace.core.spec.language.actions import frames
-    from spectrace.core.spec.language.actions.loops import MAX_ROUNDS, NOT_ENDED
     from spectrace.core.spec.language.format import format_text
     from spectrace.core.spec.language.load import Phrases, load_model
     from spectrace.core.spec.language.model_cache import model_of as model_of_source
@@ -125,7 +124,6 @@ if TYPE_CHECKING:
         NetworkKind,
         ParamDecl,
         Property,
-        Quorum,
         Receive,
         RefinementDecl,
         Temporal,
@@ -142,16 +140,13 @@ if TYPE_CHECKING:
         conjuncts,
         expressions_of,
         free_names,
-        map_block,
         map_expressions,
         parts,
-        prime,
         reads,
         rewrite,
         rewrite_statements,
         split_conjuncts,
         statements,
-        subst,
         without_assignments,
     )
     from spectrace.core.spec.typed.uses import walk_with_definitions

@@ -15,10 +15,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Container, Iterable, Iterator
+from functools import partial
 from itertools import chain, count
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.spec.language.actions.hoisting import Hoisting
+from spectrace.core.spec.language.actions.loops import MAX_ROUNDS, NOT_ENDED
 from spectrace.core.spec.language.actions.variables import BLANKS, blank, open_sizes
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed import model as m
@@ -27,8 +29,11 @@ from spectrace.core.spec.typed.operators.table import fresh_name
 from spectrace.core.spec.typed.traversal import (
     Block,
     assigned_variables,
+    map_block,
+    rewrite,
     rewrite_statements,
     statements,
+    subst,
     subst_in_block,
 )
 
@@ -36,6 +41,7 @@ from spectrace.core.spec.typed.traversal import (
 LOOPING, STOP, REST = "looping#", "stop#", "rest#"
 OLD = "old#"  # likewise for a variable
 RESTART = "on restart"
+IN_TIME = f"within {MAX_ROUNDS:,} rounds"  # when a `while` has to end
 Locals = dict[str, types.Type]
 
 
@@ -108,7 +114,28 @@ def is_while(loop: ir.For | ir.Reduce) -> bool:
     return False
 
 
-def drop_limit(e: ir.Expr) -> ir.Expr:
+def strip_counter(loop: ir.For) -> Block:
+    """The body of a loop. A `while` loses its check of the number of rounds."""
+    if not is_while(loop):
+        return loop.body
+    body = map_block(loop.body, partial(rewrite, f=_drop_limit))
+    return map_block(body, lambda e: subst(e, {loop.name: _as_number(1)}))
+
+
+def is_endless(error: str) -> bool:
+    """Is this the text of the error which that check raises?"""
+    return NOT_ENDED in error
+
+
+def rename_variables(body: Block, names: dict[str, str]) -> Block:
+    def rename[T: ir.Node](x: T) -> T:
+        is_access = isinstance(x, ir.Read | ir.Assign)
+        return replace(x, var=names.get(x.var, x.var)) if is_access else x  # type: ignore
+
+    return map_block(rewrite_statements(body, lambda s: [rename(s)]), partial(rewrite, f=rename))
+
+
+def _drop_limit(e: ir.Expr) -> ir.Expr:
     """Replaces the check with which a round of a `while` begins. Its value is never used."""
     match e:
         case ir.If(cond=ir.Apply(op="lt", args=(_, ir.Apply(op="min2", args=(OpenSize(), _))))):

@@ -31,7 +31,7 @@ from typing import Any
 import z3
 
 from spectrace.core.interface.runtime import dataclass
-from spectrace.core.interface.spec import Quorum, ir, types
+from spectrace.core.interface.spec import ir, types
 from spectrace.proofs.smt.unbounded.terms import names
 from spectrace.proofs.smt.unbounded.terms.boxes import without_name
 from spectrace.proofs.smt.unbounded.terms.formula import (
@@ -82,15 +82,16 @@ class Quorums:
         self.theory = theory
         self.byzantine = byzantine
         self.arithmetic = theory.arithmetic
-        self.families = {name: self._declared(q) for name, q in theory.model.quorums.items()}
+        self.families = {name: self._declared(name) for name in theory.model.quorums}
         self.used: set[str] = set()  # the families that formulas mention; only they get axioms
         self._tested: set[str] = set()  # the families for which `is_within` was asked
         # A cache. `used` and `_tested` only grow, so their sizes serve as its key.
         self._axioms: dict[tuple[int, int], list[Any]] = {}
 
-    def _declared(self, quorum: Quorum) -> Family:
+    def _declared(self, name: str) -> Family:
         """Returns the family of a `quorum` declaration. Its `binder` is the name that its predicate
         has for the set, so `len(binder)` becomes `MEMBERS`."""
+        quorum = self.theory.model.quorums[name]
         member = without_name(self.theory.model.types.get(quorum.sort, types.Sort(quorum.sort)))
         total = number_of_values(self.theory, member)
         if total is None:
