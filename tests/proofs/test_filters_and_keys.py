@@ -80,3 +80,10 @@ invariant Listed: all(k in pending for k in order) and (len(order) < 2 or order[
 @pytest.mark.parametrize(("less", "unproved"), [("<", set()), (">", {PRESERVED})])
 def test_the_integer_keys_of_a_dictionary_are_sorted(less, unproved):
     assert list_unproved(SORTED.replace("LESS", less)) == unproved
+
+
+def test_numbers_that_are_not_plainly_finite_are_not_sorted():
+    with pytest.raises(NotEncodable, match="`sorted` of a set of int"):
+        list_unproved(
+            SORTED.replace("LESS", "<").replace("pending.keys()", "{k + k for k in pending}")
+        )

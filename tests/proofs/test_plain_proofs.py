@@ -4,14 +4,22 @@ from __future__ import annotations
 
 import random
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
+import z3
 from tiers import for_seeds
 
 import spectrace
-from spectrace.proofs import strategy
-from spectrace.proofs.any_size import UnboundedAttempt
+from spectrace.core.base.deadline import TimeLimitExceeded
+from spectrace.core.checking.auditing.reference import Refuted
+from spectrace.proofs import first_states, strategy
+from spectrace.proofs.any_size import UnboundedAttempt, prepare
+from spectrace.proofs.lemmas.result import OUT_OF_WORK, FoundLemmas
+from spectrace.proofs.proof import Settings
 from spectrace.proofs.provable import ProvableSpec
+from spectrace.proofs.smt.induction import Induction
+from spectrace.proofs.smt.plan import PRESERVED, Answered
 from spectrace.proofs.smt.unbounded import induction
 from spectrace.proofs.tla.provable import ProvableModule
 
@@ -55,6 +63,7 @@ action Advance
 action Save
     saved := low
 invariant NoSkip: forall j in range(saved). j in done
+reachable Some: saved > 0
 """
 MODULE = """---- MODULE M ----
 EXTENDS Integers
@@ -164,6 +173,12 @@ def test_a_refusal_falls_back_on_the_instance_and_hides_no_flaw(prove):
     assert prove(REFUSED.format(1), "--unbounded")[0] == 12
 
 
+@pytest.mark.parametrize("sizes", ["", "param n: int\nassume n == 0\n"], ids=["none", "only 0"])
+def test_a_proof_for_any_size_needs_no_instance(prove, sizes):
+    spec = STAGES.replace("done implies sent", "arrived implies sent") + sizes
+    assert prove(spec, "--unbounded")[0] == 0
+
+
 def test_a_spec_without_an_instance_has_nothing_to_fall_back_on(prove):
     spec = STAGES.replace("var sent_off", "sort Unused\nvar sent_off") + "lemma Idle: true\n"
     assert prove(spec)[0] == 15
@@ -192,6 +207,66 @@ def test_machine_code_finds_a_flaw_beyond_the_first_states(prove, monkeypatch):
     assert code == 12 and "50 steps" in out
 
 
+@pytest.mark.parametrize(
+    "name", ["precompile", "explore_with"], ids=["before compiling", "while searching"]
+)
+def test_a_brief_search_that_cannot_go_on_leaves_the_flaw_to_the_proof(prove, monkeypatch, name):
+    monkeypatch.setattr(first_states, "BRIEF_UNITS", 300)
+    monkeypatch.setattr(first_states, name, Mock(side_effect=TimeLimitExceeded))
+    assert prove(COUNTER + "invariant Below: x < 50\n", "-D", "top=60")[0] == 12
+
+
+def test_a_number_beyond_machine_code_is_no_flaw(prove):
+    spec = "protocol p\nvar x: int = 1\naction Grow\n    x *= 1000\ninvariant Positive: x > 0\n"
+    code, out = prove(spec + "terminal: true\n")
+    assert code == 0 and ANY_SIZE in out
+
+
+def test_an_error_in_the_first_state_is_left_to_the_proof(prove, monkeypatch):
+    monkeypatch.setattr(first_states.ClaimSearch, "search", Mock(side_effect=Refuted("no state")))
+    assert prove(COUNTER + "invariant Natural: x >= 0\n")[0] == 0
+
+
+def test_the_graph_of_quantifiers_is_about_any_size(prove):
+    assert prove(STAGES, "--show", "epr")[0] == 0
+    assert prove(STAGES, "--show", "epr", "--instance-only")[0] == 1
+
+
+def test_a_second_solver_confirms_the_plain_proof(prove):
+    code, out = prove(COUNTER + "invariant Below: x <= top\n", "--cvc5")
+    assert code == 0 and ANY_SIZE in out and "cvc5 confirms" in out
+
+
+def test_found_lemmas_go_to_the_lemma_file_if_there_is_one(prove):
+    Path("s.lemmas").write_text("lemma Idle: true\n")
+    code, out = prove(STAGES, "--write")
+    assert code == 0 and "added to s.lemmas" in out and Path("s.spec").read_text() == STAGES
+
+
+def test_undecided_queries_ask_for_no_lemma(prove, monkeypatch):
+    for owner in induction.Unbounded, Induction:
+        monkeypatch.setattr(owner, "ask", lambda _, query, *__: Answered(query, "unknown", 1.0))
+    monkeypatch.setattr(induction.Unbounded, "_run", lambda *_: z3.unknown)
+    monkeypatch.setattr("spectrace.proofs.any_size.CtiSearch.ask", lambda *_: False)
+    monkeypatch.setattr("spectrace.proofs.any_size.CtiSearch.ask_small", lambda *_: True)
+    monkeypatch.setattr("spectrace.proofs.any_size.CtiSearch.find_needed", lambda *_: None)
+    code, out = prove(STAGES.replace("done implies sent", "arrived implies sent"), "--unbounded")
+    assert code == 20 and "undecided: InOrder" in out and "lemma" not in out
+
+
+@pytest.mark.parametrize("is_proved", [True, False])
+def test_the_lemmas_that_a_small_instance_needs_are_tried_alone(monkeypatch, is_proved):
+    spec = spectrace.load(COUNTER + "invariant Natural: x >= 0\nlemma Other: x > -5\n")
+    proof, encoded = prepare(spectrace.bind(spec), Settings())
+    (query,) = (x for x in proof.list_requested() if (x.kind, x.target) == (PRESERVED, "Natural"))
+
+    def run(_, strategy, __):
+        return z3.unsat if is_proved and strategy == ("solve", ("Natural",), 0) else z3.unknown
+
+    monkeypatch.setattr(encoded, "_run", run)
+    assert encoded.ask(query, 1.0).status == ("proved" if is_proved else "unknown")
+
+
 def test_a_deadlock_does_not_replace_a_proof_that_a_flag_has_asked_for(prove):
     spec = COUNTER.replace("terminal: true", "invariant Natural: x >= 0")
     code, out = prove(spec, "--unbounded", "--find-lemmas")
@@ -208,6 +283,7 @@ def test_counted_work_ends_the_search(prove, monkeypatch):
     code, out = prove(STAGES)
     assert code == 0 and THIS_INSTANCE in out
     assert f"{FALLBACK} (`--unbounded --find-lemmas` shows more): not inductive" in out
+    assert not FoundLemmas(failure=OUT_OF_WORK).is_exhausted  # so no other encoding is tried
 
 
 @pytest.mark.slow
@@ -282,6 +358,33 @@ def test_a_violation_beyond_the_configuration(prove, step, safe, flags, config, 
     flags = flags or ["--invariant", "TRUE"]  # so that no lemma is searched for
     found, out = prove(MODULE.format(step, safe), *flags, config=f"{config} CHECK_DEADLOCK FALSE")
     assert found == code and "violated: S" in out and (FALLBACK in out) == (code == 0)
+
+
+def test_machine_code_ends_the_brief_search_of_a_module(prove, monkeypatch):
+    monkeypatch.setattr("spectrace.core.checking.tla.first_states.REFERENCE_UNITS", 200)
+    monkeypatch.setattr(ProvableModule, "prove", Mock(side_effect=spectrace.UsageError("searched")))
+    for step, is_explored in ("x < 150", True), ("TRUE", False):
+        module = MODULE.format(f"{step} /\\ x' = x + 1", "x >= 0")
+        assert "searched" in prove(module, "--max-states", 500, config="CHECK_DEADLOCK FALSE")[1]
+        assert ProvableModule.prove.call_args.args[0].is_explored == is_explored
+
+
+def test_a_module_that_fails_beyond_its_constraint_shows_the_failure_within(prove, monkeypatch):
+    module = MODULE.format("x' = x + 2", "x # 1 /\\ x # 4").replace("x < 2", "x < 1 /\\ x > -9")
+    flags = "--invariant", "x # -2"
+    code, out = prove(module, *flags, config="CONSTRAINT Few CHECK_DEADLOCK FALSE")
+    assert code == 15 and "beyond the configuration" in out
+    monkeypatch.setattr(strategy, "_prove_instance", Mock(side_effect=KeyboardInterrupt))
+    assert prove(module, *flags, config="CONSTRAINT Few CHECK_DEADLOCK FALSE")[0] == 12
+
+
+def test_a_search_at_other_constants_follows_an_undecided_proof(prove, monkeypatch):
+    monkeypatch.setattr(UnboundedAttempt, "refutes_early", False)
+    monkeypatch.setattr(UnboundedAttempt, "explain", lambda _: None)
+    monkeypatch.setattr(induction.Unbounded, "ask", lambda _, x, __: Answered(x, "unknown", 1.0))
+    module = MODULE.format("x < N /\\ x' = x + 1", "x <= 2")
+    code, out = prove(module, "--unbounded", config="CHECK_DEADLOCK FALSE")
+    assert code == 12 and "N = 3" in out
 
 
 def write_counters(rng):

@@ -185,7 +185,6 @@ def test_a_small_instance_refutes_what_the_solver_leaves_open(
     assert encoded.ask(Query(p.PRESERVED, "Asked", 1)).status == "refuted"
 
 
-@pytest.mark.slow
 def test_a_violation_that_the_walks_have_missed_ends_the_search_for_lemmas(tmp_path, monkeypatch):
     monkeypatch.setattr("spectrace.proofs.lemmas.samples.MAX_TRIES", 1)
     monkeypatch.setattr("spectrace.proofs.lemmas.samples.WALK_STEPS", 2)

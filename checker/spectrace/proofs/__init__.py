@@ -3,7 +3,7 @@
     module ─ tla/ ─▶ spec ─ smt/ ─▶ queries ─ induction.py ─▶ proof ─ audit.py ─▶ report.py
                        └─ lemmas/ finds what the induction lacks, from sampled states (kernels/)
 
-api.py chooses the method, and any_size.py does the work of `--unbounded`.
+strategy.py chooses the proofs, api.py runs one, and any_size.py does that for any size.
 
 Tests: python -m pytest tests/proofs
 

@@ -79,17 +79,16 @@ def search_briefly(given: Instance, settings: Settings, compiles: bool) -> Searc
         precompile(safety, settings)
         limits = _choose_limits(safety, search, settings)
         with explore_with(safety, limits, settings.deadlock) as (_, result):
-            is_exhaustive = result.stopped_by is None
+            pass
     except Refuted as refuted:
         if refuted.trace is None:  # the proof explains an error in an initial value
             return Searched()
         result = _to_result(search, refuted, is_proved=False)
     except TimeLimitExceeded, MemoryLimitExceeded, BindError, UnsupportedError:
         return Searched()
-    if result.trace is None:
-        return Searched(None, is_exhaustive)
-    if result.error_kind is ir.ErrorKind.OVERFLOW:  # the solver's numbers have no limit
-        return Searched()
+    # An overflow is no flaw, since the solver's numbers have no limit.
+    if result.trace is None or result.error_kind is ir.ErrorKind.OVERFLOW:
+        return Searched(None, result.trace is None and result.stopped_by is None)
     return Searched(SpecReport(instance, result, settings.deadlock).explain())
 
 

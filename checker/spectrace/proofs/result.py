@@ -54,18 +54,18 @@ class ProofOutcome(JudgedResult):
     not_for_any_size = ""
     """Why the proof for any size has failed, if this one has taken its place."""
 
-    @property
-    def is_final(self) -> bool:
-        """Would no proof of the instance alone change what the user has to do?"""
-        raise NotImplementedError
+    if TYPE_CHECKING:
 
-    @property
-    def needs_instance(self) -> bool:
-        """Does the claim fail only without the bound, the order or the budgets of the instance?"""
-        raise NotImplementedError
+        @property
+        def is_final(self) -> bool:
+            """Would no proof of the instance alone change what the user has to do?"""
+
+        @property
+        def needs_instance(self) -> bool:
+            """Does the claim need the bound, the order or the budgets of the instance?"""
 
     def mark_interrupted(self) -> None:
-        raise NotImplementedError
+        """Notes that Ctrl-C has ended the work."""
 
     def stand_in_for(self, general: Self) -> None:
         """Takes over what the user should know of the failed proof for any size."""

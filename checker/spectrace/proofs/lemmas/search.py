@@ -371,14 +371,18 @@ class Strengthening:
     def _find_variant(self, found: Counterexample) -> Clause | None:
         """Returns an invariant about another variable that excludes a counterexample."""
         pool = self.pool
-        for atom in pool.grammar.variants:
-            clause = Clause((), ((atom, True),), VARIANT_COST)
-            is_new = clause not in self.clauses and frozenset(clause.literals) not in pool.banned
-            if is_new and not found.before.satisfies(clause):
-                is_admitted = all(x.satisfies(clause) for x in pool.admitted)
-                if is_admitted and not any(x.refute(clause) for x in pool.samples):
-                    return clause
-        return None
+
+        def helps(clause: Clause) -> bool:
+            return (
+                clause not in self.clauses
+                and frozenset(clause.literals) not in pool.banned
+                and not found.before.satisfies(clause)
+                and all(x.satisfies(clause) for x in pool.admitted)
+                and not any(x.refute(clause) for x in pool.samples)
+            )
+
+        clauses = (Clause((), ((atom, True),), VARIANT_COST) for atom in pool.grammar.variants)
+        return next(filter(helps, clauses), None)
 
     def _sample(self) -> None:
         for samples in islice(self._samples, 1):

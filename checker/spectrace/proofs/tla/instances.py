@@ -361,12 +361,13 @@ class Counterexample:
             return True
         inspector = Inspector(whole.model, silence(Evaluator(whole.model)))
         states = behaviour.states[:-1]  # the first state beyond a constraint is still checked
+        is_inside = True
         with suppress(EvaluationError):
-            return not all(
+            is_inside = all(
                 inspector.allows_step(states[i - 1], x, i) if i else inspector.allows_state(x, 1)
                 for i, x in enumerate(states)
             )
-        return False
+        return not is_inside
 
 
 class Unconfirmed(Exception):

@@ -166,10 +166,9 @@ def sort_set(theory: Theory, members: Members) -> SymbolicSequence:
     sorted, so the elements must be stored, or else the axioms apply only if all are within the
     range of their type.
     """
-    least, most = (
-        theory.bounds(members.elem) if isinstance(members.elem, types.Int) else (None,) * 2
+    has_range = isinstance(members.elem, types.Int) and all(
+        end is not None for end in theory.bounds(members.elem)
     )
-    has_range = least is not None and most is not None
     if not (has_range or theory.sums.are_few(members.elem, partial(theory.contains, members))):
         raise NotEncodable(
             f"`sorted` of a set of {types.show(members.elem)}",
@@ -182,6 +181,8 @@ def sort_set(theory: Theory, members: Members) -> SymbolicSequence:
     item = family.function("item")
     rank = family.function("rank")
     length = family.function("length", 0)()
+    assert isinstance(members.elem, types.Int)
+    least, most = theory.bounds(members.elem)
     limits = [z3.Or(length == 0, length <= most - least + 1)] if has_range else []
     family.axiom([], [finite], length >= 0, *limits)
     family.axiom([x], [finite, is_member], rank(x) >= 0, rank(x) < length, item(rank(x)) == x)
