@@ -73,7 +73,7 @@ CASES = [
     ("E805", "does not define", BEHAVIOR, "INIT Init NEXT »Nxt"),
     ("E805", "given twice", BEHAVIOR, "INIT Init »INIT Init"),
     ("E805", "a name", BEHAVIOR, "INVARIANTS Init», Init"),
-    ("E805", "a value", "CONSTANT N", "CONSTANT N = »<<1>>"),
+    ("E805", "a value", "CONSTANT N", "CONSTANT N = »INVARIANT Inv"),
     ("E805", "either SPECIFICATION", BEHAVIOR, "SPECIFICATION Init NEXT »Next"),
     ("E805", "no next-state action", BEHAVIOR, "SPECIFICATION »Init"),
     ("E805", "parameters of", "CONSTANT F(_)\nA == 1", "CONSTANT F <- »A"),

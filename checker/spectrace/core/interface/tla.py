@@ -41,7 +41,12 @@ if TYPE_CHECKING:
 
     # Modules and configurations
     from spectrace.core.tla.language import syntax
-    from spectrace.core.tla.language.config import Assignment, Word, format_assignment, parse_config
+    from spectrace.core.tla.language.config import (
+        Assignment,
+        Inline,
+        format_assignment,
+        parse_config,
+    )
     from spectrace.core.tla.language.constants import quote_value
     from spectrace.core.tla.language.load import LoadedSpec, load
 

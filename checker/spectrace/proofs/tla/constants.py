@@ -19,7 +19,7 @@ value. The result goes to translation/ as a `Problem`. An override such as `Nat 
 only makes an infinite set finite for TLC, is *dropped* from a proof for all sizes. TOP is the
 greatest number in the finite instances that are sampled instead (translation/infinite.py). An
 *atom* is a string or a model value. The *configuration* is the `.cfg` file, and an *entry* is one
-of its assignments (`module.assignments`): `C = 3`, or `C <- Def`, whose value is a `Word`.
+of its assignments (`module.assignments`): `C = 3`, `C = 1..N` or `C <- Def`.
 """
 
 from __future__ import annotations
@@ -44,7 +44,6 @@ from spectrace.core.interface.tla import (
     ModelValue,
     Term,
     Value,
-    Word,
     boolean,
     conjuncts,
     expand,
@@ -100,9 +99,7 @@ class Constants:
         self.defined = [
             entry.name.text
             for entry in module.assignments
-            if self.name_constant(entry)
-            and isinstance(entry.value, Word)
-            and find_symbols([symbolic.expression(entry.value.text)])
+            if self.name_constant(entry) and find_symbols([symbolic.expand_value(entry)])
         ]
         """The constants that the configuration defines in terms of others."""
         # Read the assumptions with symbols too, so that they show how the constants are related.

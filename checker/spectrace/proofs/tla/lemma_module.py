@@ -23,7 +23,7 @@ PREFIX = "Lemma"
 COMMENT = "\\* Found by `spectrace prove --find-lemmas`."
 END_LINE = re.compile(r"^====", re.M)
 NEEDED_FOR = {  # the standard modules, and signs that a formula needs them
-    "Integers": r"\d\b|\b(Nat|Int)\b| (<|<=|>|>=|\+|-) ",
+    "Integers": r"\d\b|\b(Nat|Int)\b| (<|<=|>|>=|\+|-) |\.\.",
     "FiniteSets": r"\bCardinality\(",
     "Sequences": r"\b(Len|Seq|SubSeq)\(|\\o ",
     "TLC": r" :> ",

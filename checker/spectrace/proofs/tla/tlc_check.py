@@ -33,10 +33,12 @@ from itertools import chain, count, islice
 from pathlib import Path
 
 from spectrace.core.interface.errors import BindError, SpecErrors
-from spectrace.core.interface.files import OutputKind, check_output, spec_files
+from spectrace.core.interface.files import OutputKind, Source, check_output, spec_files
 from spectrace.core.interface.spec import Model, bind, initial_states
 from spectrace.core.interface.tla import (
+    Assignment,
     EnabledBranches,
+    Inline,
     Kind,
     Location,
     ModelValue,
@@ -45,6 +47,7 @@ from spectrace.core.interface.tla import (
     conjuncts,
     expand,
     format_assignment,
+    parse_config,
     show,
 )
 from spectrace.proofs.sizes import LEVELS, small_instances
@@ -327,14 +330,23 @@ class _CheckWriter:
         # The user's entries of the form `Nil = Nil`, which declare a model value, are kept.
         entries = map(format_assignment, self.module.assignments)
         yield from (x for x in entries if OWN_NAME.fullmatch(x) and x.split()[0] not in values)
-        yield from self.theorem.overrides
+        stated = parse_config(Source("<theorem>", "\n".join(["CONSTANT", *self.theorem.overrides])))
+        yield from map(self._format_for_tlc, stated.assignments)
         if TOP in self.bridge.translation.sizes:
             yield "\\* The theorem is without these, but TLC cannot list an infinite set."
             top = max(self.bridge.translation.sizes.values())
             # `dropped` are the user's own entries that make an infinite set finite, such as `Nat <-
             # Few`.
-            stand_ins = list(map(format_assignment, self.constants.dropped))
+            stand_ins = list(map(self._format_for_tlc, self.constants.dropped))
             yield from stand_ins or [f"Nat <- {self._define('SomeNat', f'0..{top}')}"]
+
+    def _format_for_tlc(self, entry: Assignment) -> str:
+        """Returns the text of an entry. TLC reads no expression, so that gets a definition."""
+        if not isinstance(entry.value, Inline) or entry.arguments:
+            return format_assignment(entry)
+        module = f"[{entry.module.text}]" if entry.module else ""
+        name = self._define("Value", *entry.value.text.splitlines())
+        return f"{entry.name.text} <-{module} {name}"
 
     def _list_sections(self) -> Iterator[str]:
         """Yields the lines for the proved step properties, and the constraints that were used."""

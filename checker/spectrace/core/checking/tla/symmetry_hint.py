@@ -78,6 +78,7 @@ def _looks_symmetric(
 def _format_declaration(model: Model, names: list[str]) -> str:
     """The advice to declare a SYMMETRY for these sets, which includes the present one."""
     declared = [model.symmetry.name] if model.symmetry else []
+    declared = [text if text.isidentifier() else f"({text})" for text in declared]
     union = " \\cup ".join([*declared, *(f"Permutations({name})" for name in names)])
     return (
         f"a sample of states looks symmetric in {', '.join(names)}, but that is unproved: to rely "

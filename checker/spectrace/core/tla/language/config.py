@@ -6,11 +6,17 @@
 
 A keyword is followed by names, or after CONSTANT by assignments. A bare word in a value, like `a`,
 is a model value. Names stay text here: overrides.py and load.py look them up in the modules.
+
+Beyond TLC's *plain* values, a value and the SYMMETRY may be any constant expression
+(config_expressions.py). A file is first read by TLC's grammar alone, so that whatever TLC reads
+keeps its meaning. The two would differ for `A = CASE  B = 1`, in which `CASE` is a model value.
 """
 
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
+from contextlib import suppress
 from typing import NamedTuple
 
 from spectrace.core.base.arguments import suggest_name
@@ -19,9 +25,17 @@ from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.nesting import MAX_NESTING, TOO_DEEP
 from spectrace.core.base.not_checked import CONFIG_DECLARATION, split_declarations
-from spectrace.core.base.source import Source
-from spectrace.core.tla.language import errors
-from spectrace.core.tla.language.text import STRING, locate_offset, parse_number, skip_comment
+from spectrace.core.base.source import Source, Span
+from spectrace.core.tla.language import errors, syntax
+from spectrace.core.tla.language.parse import parse_expression
+from spectrace.core.tla.language.text import (
+    STRING,
+    blank,
+    blank_comments,
+    locate_offset,
+    parse_number,
+    skip_comment,
+)
 from spectrace.core.tla.semantics.terms import FALSE, TRUE, Kind, Location, Term, make, string
 
 # The keywords that take exactly one word, and may be given only once.
@@ -49,15 +63,29 @@ _KEYWORDS = frozenset([*_SINGLE, *_PLURALS, *_PLURALS.values(), "_POSSIBLE", *_U
 _TOKEN = re.compile(rf"\\\*.*|\(\*|{STRING}|<-|-?\w+|\\[a-zA-Z]+|[-+*/^%&|@<>:.#$?~]+|\S")
 _EMBEDDED = compile_on_use(r"^-{4,}\s*CONFIG\s+(\w+)\s*-{4,}\s*$(.*?)(?:^====|\Z)", re.M | re.S)
 _FORMULA_HINT = "a formula cannot stand here: define it in the module, and give its name"
-_VALUE_HINT = (
-    "a value is a number, a string, TRUE, FALSE, a model value or a set of values; for anything "
-    "else, define an operator in the module and write `Name <- Operator`"
-)
+_VALUE_HINT = "an entry is `Name = value`, with any constant expression, or `Name <- Operator`"
+_OPENING = re.compile(r"[(\[{⟨〈]|<<|^LET$")
+_CLOSING = re.compile(r"[)\]}⟩〉]|>>|^IN$")
+_OPERAND_END = re.compile(r'-?\w+|.*([)\]}⟩〉"]|>>)')
+# The words of TLA+ after which an expression goes on, and those of them that follow an operand.
+_INFIX_WORDS = ("THEN", "ELSE", "IN")
+_PREFIX_WORDS = (*_INFIX_WORDS, "IF", "CASE", "CHOOSE", "SUBSET", "UNION", "DOMAIN")
 
 
 class Word(NamedTuple):
     text: str
     location: Location
+
+
+@dataclass(eq=False)
+class Inline:
+    """An expression that stands where TLC needs a plain value or a name."""
+
+    text: str
+    location: Location
+    definition: syntax.Definition
+    """A definition whose body is the expression."""
+    is_resolved: bool = False
 
 
 @dataclass
@@ -67,15 +95,15 @@ class Assignment:
     name: Word
     module: Word | None
     """The module M of `name <-[M] operator` or `name =[M] value`, in which the name is replaced."""
-    value: Term | Word
-    """A term for `=`, and the name of the operator for `<-`."""
+    value: Term | Word | Inline
+    """A term for a plain value, the name of the operator for `<-`, or else an expression."""
     arguments: tuple[Term, ...] = ()
 
 
 @dataclass
 class Config:
     source: Source
-    sections: dict[str, list[Word]] = field(default_factory=dict)
+    sections: dict[str, list[Word | Inline]] = field(default_factory=dict)
     """The names after each keyword, by the keyword's singular."""
     assignments: list[Assignment] = field(default_factory=list)
     atoms: list[Term] = field(default_factory=list)
@@ -83,7 +111,7 @@ class Config:
     intended: list[str] = field(default_factory=list)
     """What the user means to leave unchecked: the patterns in comments `\\* not_checked: A, B`."""
 
-    def names(self, keyword: str) -> list[Word]:
+    def names(self, keyword: str) -> list[Word | Inline]:
         return self.sections.get(keyword, [])
 
 
@@ -95,16 +123,16 @@ def find_embedded_config(source: Source, name: str) -> tuple[int, int] | None:
 
 def parse_config(source: Source, part: tuple[int, int] | None = None) -> Config:
     """Parses a TLC configuration, which may be a part of a file. Raises SpecErrors."""
-    config = Config(source)
-    _Parser(config, source, part).parse_sections()
-    return config
+    with suppress(SpecErrors):
+        return _Parser(Config(source), source, part).parse_sections()
+    return _ExpressionParser(Config(source), source, part).parse_sections()
 
 
 def override_constant(config: Config, name: str, value: str) -> None:
     """Gives a constant another value, which is written as in a configuration. Raises UsageError."""
     entry = f"{name} {value}" if value.lstrip().startswith("<-") else f"{name} = {value}"
     try:
-        parser = _Parser(config, Source("<command line>", entry))
+        parser = _ExpressionParser(config, Source("<command line>", entry))
         assignment = parser.parse_assignment()
         if parser.peek():
             raise parser.expected("the end of the value")
@@ -122,7 +150,9 @@ def format_assignment(entry: Assignment) -> str:
     return f"{entry.name.text}{arguments} ={module} {_format_value(entry.value)}"
 
 
-def _format_value(value: Term) -> str:
+def _format_value(value: Term | Inline) -> str:
+    if isinstance(value, Inline):
+        return value.text
     if value.kind is Kind.SET:
         return f"{{{', '.join(map(_format_value, value.operands))}}}"
     if value.kind is Kind.STRING:
@@ -144,6 +174,7 @@ class _Parser:
 
     def __init__(self, config: Config, source: Source, part: tuple[int, int] | None = None) -> None:
         self.config = config
+        self.source = source
         position, end = part or (0, len(source.text))
         self.words: list[Word] = []
         depth = 0
@@ -182,14 +213,14 @@ class _Parser:
         message = f"expected {what}, but found {found}"
         return self.reject(word, message, hint)
 
-    def reject(self, word: Word, message: str, hint: str | None) -> SpecErrors:
+    def reject(self, word: Word | Inline, message: str, hint: str | None) -> SpecErrors:
         mistake = errors.Mistake.CONFIGURATION_SYNTAX
         return errors.error(errors.CONFIGURATION, message, word.location, hint, mistake)
 
     def in_section(self) -> bool:
         return bool(self.peek()) and self.peek() not in _KEYWORDS
 
-    def parse_sections(self) -> None:
+    def parse_sections(self) -> Config:
         while self.peek():
             if self.in_section():
                 hint = suggest_name(self.peek(), sorted(_KEYWORDS))
@@ -204,7 +235,12 @@ class _Parser:
                     raise self.reject(word, f"{keyword} is given twice", "remove one")
                 if keyword == "CHECK_DEADLOCK" and self.peek() not in ("TRUE", "FALSE"):
                     raise self.expected("TRUE or FALSE")
-                self.config.sections[keyword] = [self.parse_name()]
+                name = self.parse_symmetry() if keyword == "SYMMETRY" else self.parse_name()
+                self.config.sections[keyword] = [name]
+                if self.in_section() and not re.fullmatch(r"\w+", self.peek()):
+                    raise self.expected("a keyword", _FORMULA_HINT)
+                if self.in_section() and not re.match(r"\w", name.text):
+                    raise self.reject(name, "expected a name", _FORMULA_HINT)
                 continue
             while self.in_section():
                 if keyword == "CONSTANT":
@@ -213,6 +249,13 @@ class _Parser:
                     raise self.expected("a name", _FORMULA_HINT)
                 else:
                     self.config.sections.setdefault(keyword, []).append(self.parse_name())
+        return self.config
+
+    def parse_symmetry(self) -> Word | Inline:
+        return self.parse_or_inline(self.parse_name)
+
+    def parse_or_inline[T](self, parse_plain: Callable[[], T]) -> T | Inline:
+        return parse_plain()
 
     def parse_name(self) -> Word:
         if not self.in_section() or self.peek() in ",=()[]{}":
@@ -225,18 +268,21 @@ class _Parser:
     def parse_assignment(self) -> Assignment:
         name = self.parse_name()
         if self.accept("<-") or self.accept("←"):
-            return Assignment(name, self.parse_module(), self.parse_name())
+            return Assignment(name, self.parse_module(), self.parse_or_inline(self.parse_name))
         arguments = self.parse_values(")") if self.accept("(") else []
         if not self.accept("="):
             hint = suggest_name(name.text, sorted(_KEYWORDS)) or _VALUE_HINT
             raise self.expected(f"`=` or `<-` after `{name.text}`", hint)
-        return Assignment(name, self.parse_module(), self.parse_value(), tuple(arguments))
+        module = self.parse_module()
+        return Assignment(name, module, self.parse_or_inline(self.parse_value), tuple(arguments))
 
     def parse_module(self) -> Word | None:
-        if not self.accept("["):
+        # A record or a function begins with a bracket too, but has more than a name in it.
+        if [word.text for word in self.words[-1:-4:-2]] != ["[", "]"]:
             return None
+        self.expect("[")
         module = self.parse_name()
-        self.expect("]", _VALUE_HINT)
+        self.expect("]")
         return module
 
     def parse_values(self, closing: str) -> list[Term]:
@@ -264,3 +310,75 @@ class _Parser:
         atom = string(text[1:-1]) if text[0] == '"' else make(Kind.MODEL_VALUE, data=text)
         self.config.atoms.append(atom)
         return atom
+
+
+class _ExpressionParser(_Parser):
+    """Also takes an expression for a value or the SYMMETRY."""
+
+    def parse_or_inline[T](self, parse_plain: Callable[[], T]) -> T | Inline:
+        if not self.in_section():
+            return parse_plain()
+        taken = self.take_expression()
+        plain = len(self.config.atoms)
+        rest, self.words = self.words, [self.words[0], *reversed(taken)]
+        try:
+            with suppress(SpecErrors):
+                value = parse_plain()
+                # A slip such as `M =  N = 3` or `M = 2, N = 3` is reported as one in the entries.
+                if self.peek() in ("", "=", "<-", ","):
+                    rest += self.words[1:]
+                    return value
+            del self.config.atoms[plain:]
+            return self.parse_inline(taken[0].location, taken[-1].location)
+        finally:
+            self.words = rest
+
+    def take_expression(self) -> list[Word]:
+        """Removes the words up to the next entry or keyword, and returns them.
+
+        TLA+ has no two operands in a row. So outside of brackets, a name after an operand begins
+        the next entry, and so does an operator before `<-`.
+        """
+        taken: list[Word] = []
+        depth = 0
+        is_complete = False
+        while text := self.peek():
+            following = self.words[-2].text
+            if text in _KEYWORDS and not following.startswith(("|->", "↦", ":")):
+                break
+            is_name = re.match(r"\w", text) and text not in _INFIX_WORDS
+            if depth <= 0 and is_complete and (is_name or following in ("<-", "←")):
+                break
+            taken.append(self.words.pop())
+            if text[0] != '"':
+                depth += len(_OPENING.findall(text)) - len(_CLOSING.findall(text))
+            is_box = [word.text for word in taken[-2:]] == ["[", "]"]  # between the arms of a CASE
+            is_complete = bool(_OPERAND_END.fullmatch(text)) and not (
+                is_box or text in _PREFIX_WORDS
+            )
+        return taken
+
+    def parse_inline(self, first: Location, last: Location) -> Inline:
+        """Parses the expression from one word to another, both included."""
+        start, end = first.span, last.span
+        lines = [self.source.line(number) for number in range(start.line, end.line + 1)]
+        lines[-1] = lines[-1][: end.end_column - 1]
+        lines[0] = blank(lines[0][: start.column - 1]) + lines[0][start.column - 1 :]
+        code = blank_comments(Source(self.source.name, "\n".join(lines)))
+        location = Location(self.source, Span(start.line, start.column, end.line, end.end_column))
+        try:
+            body = parse_expression(self.source, "\n" * (start.line - 1) + code)
+        except RecursionError:
+            raise errors.too_deep(first) from None
+        except SpecErrors as error:
+            found = error.diagnostics[0]
+            if found.code != errors.SYNTAX:
+                raise
+            # The parser may blame the definition that it has put around the expression.
+            is_inside = (found.span.line, found.span.column) >= (start.line, start.column)
+            place = Location(self.source, found.span) if is_inside else location
+            raise self.reject(Word("", place), found.message, found.hint) from None
+        # A bulleted list needs its columns.
+        is_laid_out = len(lines) > 1 and re.search(r"/\\|\\/|\\land|\\lor|[∧∨]", code)
+        text = f"\n{code}" if is_laid_out else " ".join(map(str.strip, code.split("\n")))
+        return Inline(text, location, syntax.Definition(text, location, (), [], body))

@@ -57,10 +57,10 @@ _UNBOUNDED = {Kind.FORALL: "\\A", Kind.EXISTS: "\\E", Kind.CHOOSE: "CHOOSE"}
 _CHOICES = {"Gen": "Apalache", "Guess": "Apalache", "OptionGuess": "Option"}  # with their modules
 _GUESSING = ("SetAsFun", "ApaFoldSet", "OptionGuess")  # whose own definitions use Guess
 
-Table = dict[tuple[Term, ...], Term]
+Table = dict[tuple[Term, ...], Term | Definition]
 """An operator that the configuration gives by its values: `F(1) = 2` is `{(1,): 2}`, in terms.
 
-The key `()` has the value for all arguments, as for `N = 3`."""
+The key `()` has the value for all arguments, as for `N = 3`. An expression is a definition."""
 
 
 @dataclass
@@ -262,9 +262,14 @@ class Expander:
             raise errors.error(errors.UNSUPPORTED, message, location, hint)
         if binding.bounds[0].domain is None:
             message = f"{_UNBOUNDED[kind]} without a set cannot be evaluated"
-            if kind is Kind.CHOOSE and location.definition:
-                name = location.definition
-                message += f"; for a model value, write `CONSTANT {name} = {name}` in the .cfg"
+            if binding.invents_value:
+                name, instance = location.definition, frame.context.instance
+                entry = (
+                    f"{name} = [{instance.module.name}] {name}" if instance else f"{name} = {name}"
+                )
+                message += f"; for a model value, write `CONSTANT {entry}` in the .cfg"
+            else:
+                message += f"; give it one, as in `{_UNBOUNDED[kind]} x \\in S : ...`"
             return make(Kind.FAIL, data=message, location=location)
         factors = self.expand_bounds(binding, frame)
         if kind is Kind.FUNCTION:
@@ -317,14 +322,20 @@ class Expander:
         """Returns the term for what the configuration supplies. A table becomes nested IFs."""
         if isinstance(replacement, Symbol):
             return self.apply(replacement, arguments, frame.context.top, location)
+
+        def expand_value(value: Term | Definition) -> Term:
+            if isinstance(value, Term):
+                return value
+            return self.apply_definition(value, (), self.root.top, location)
+
         if () in replacement:
-            return replacement[()]
+            return expand_value(replacement[()])
         key = make(Kind.TUPLE, *self.as_terms(arguments, location), location=location)
         message = "the configuration gives this operator no value for the arguments"
         result = make(Kind.FAIL, key, data=message, location=location)
         for point, value in replacement.items():
             is_point = make(Kind.EQUAL, key, make(Kind.TUPLE, *point), location=location)
-            result = make(Kind.IF, is_point, value, result, location=location)
+            result = make(Kind.IF, is_point, expand_value(value), result, location=location)
         return result
 
     def apply_original(

@@ -87,6 +87,21 @@ def _operator_of(expression: Expression) -> Kind | str | None:
     return symbol.name if is_basic or isinstance(symbol, syntax.Primitive) else None
 
 
+def _mark_invented_value(body: Expression, estimate: Estimate) -> None:
+    r"""Marks a constant `CHOOSE v : P` whose P is TRUE, a negation, `\notin` or `#`."""
+    is_choice = isinstance(body, syntax.Binding) and body.kind is Kind.CHOOSE
+    if is_choice and estimate.level is Level.CONSTANT:
+        assert isinstance(body, syntax.Binding)
+        body.invents_value = _only_excludes(body.body)
+
+
+def _only_excludes(condition: Expression) -> bool:
+    operator = _operator_of(condition)
+    if operator in (Kind.AND, "/\\"):
+        return all(map(_only_excludes, syntax.parts_of(condition)))
+    return operator in ("TRUE", "~", "\\notin", "#")
+
+
 def _join(estimates: Iterable[Estimate]) -> Estimate:
     result = _CONSTANT
     for estimate in estimates:
@@ -113,6 +128,8 @@ class LevelChecker:
             # A definition for which a built-in operator stands is not resolved, so it is skipped.
             if unit not in module.replaced:
                 self.check_unit(unit)
+                if isinstance(unit, syntax.Definition) and not unit.parameters:
+                    _mark_invented_value(unit.body, self.estimates[unit])
 
     def check_unit(self, unit: syntax.Unit) -> None:
         match unit:

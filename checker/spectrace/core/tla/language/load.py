@@ -41,12 +41,14 @@ from spectrace.core.tla.language import errors, formulas, syntax
 from spectrace.core.tla.language.config import (
     Assignment,
     Config,
+    Inline,
     Word,
     find_embedded_config,
     format_config,
     override_constant,
     parse_config,
 )
+from spectrace.core.tla.language.config_expressions import resolve_expressions
 from spectrace.core.tla.language.constants import ConstantFolder
 from spectrace.core.tla.language.expand import Expander
 from spectrace.core.tla.language.functions import FunctionCloser
@@ -62,7 +64,7 @@ from spectrace.core.tla.language.omissions import (
 from spectrace.core.tla.language.overrides import collect_overrides, find_replaced, find_symbol
 from spectrace.core.tla.language.parse import parse_expression
 from spectrace.core.tla.language.primes import StateView
-from spectrace.core.tla.language.resolve import Resolver
+from spectrace.core.tla.language.resolve import Resolver, ShadowingResolver
 from spectrace.core.tla.language.text import locate_offset, make_source, read_source
 from spectrace.core.tla.language.tlc_order import order_strings, order_variables
 from spectrace.core.tla.semantics.errors import EvaluationError
@@ -253,13 +255,6 @@ def _assign_default_value(root: syntax.Module, config: Config) -> None:
         override_constant(config, _DEFAULT_VALUE, _DEFAULT_VALUE)
 
 
-class _ShadowingResolver(Resolver):
-    """Resolves expressions from outside any module, whose local names may hide others."""
-
-    def add(self, symbol: syntax.Symbol, is_local: bool = True) -> None:
-        self.scope[symbol.name] = symbol
-
-
 class LoadedSpec:
     """A model, and the means to make further terms in the scope of its root module.
 
@@ -286,6 +281,7 @@ class LoadedSpec:
             declaration: make(Kind.VARIABLE, data=variable)
             for declaration, variable in zip(declared, self._variables, strict=True)
         }
+        resolve_expressions(config, root, loader)
         self._strings = order_strings(config, root, loader.modules)
         # Constants may be evaluated before the real model exists, in this one without formulas. The
         # real one takes over its hashes of the data files that were read, and its random draws.
@@ -367,6 +363,12 @@ class LoadedSpec:
         formula = self._expand_symbol(symbol, symbol.location or self._root.location)
         return replace(formula, term=self._finish(formula.term))
 
+    def expand_value(self, entry: Assignment) -> Term:
+        """The term for what an entry gives a constant without parameters. Raises SpecErrors."""
+        if isinstance(entry.value, Inline):
+            return self.expand(entry.value.definition).term
+        return self.expression(entry.value.text) if isinstance(entry.value, Word) else entry.value
+
     @with_deep_stack
     def list_omissions(self, evaluates_assumptions: bool = False) -> tuple[NotChecked, ...]:
         """Returns the model's omissions, except the constants that later expressions have used.
@@ -404,7 +406,7 @@ class LoadedSpec:
                 expression = replace(let, body=expression)
             texts = [x.data if x.kind is Kind.MODEL_VALUE else x.data.text for x in names]
             symbols = [syntax.Parameter(name, expression.location, ()) for name in texts]
-            _ShadowingResolver(self._scope, self._loader.find).resolve_within(symbols, expression)
+            ShadowingResolver(self._scope, self._loader.find).resolve_within(symbols, expression)
             self._loader.levels.estimate(expression)
             term = self._expander.expand_root(expression, dict(zip(symbols, names, strict=True)))
             return self._finish(term)
@@ -491,9 +493,9 @@ class LoadedSpec:
             location = original.body.location
         return Formula(symbol.name, term, location)
 
-    def _expand_name(self, keyword: str, word: Word, highest: Level) -> Formula:
+    def _expand_name(self, keyword: str, word: Word | Inline, highest: Level) -> Formula:
         """Expands a name from the configuration, and checks that its level is at most `highest`."""
-        symbol = find_symbol(self._root, word)
+        symbol = word.definition if isinstance(word, Inline) else find_symbol(self._root, word)
         if symbol.arities:
             message = f"the {keyword} `{word.text}` must not have parameters"
             hint = "define an operator that gives it arguments, and name that"

@@ -3,7 +3,7 @@
 An entry replaces a constant or a definition. The result, `Overrides`, is applied when definitions
 are expanded (expand.py). The forms are:
 
-    N = 3               a value
+    N = 3               a value, which may be any constant expression
     F(1) = 2            a value for these arguments; all entries for F form a table
     Send <- MCSend      another operator with the same parameters
     Send <- [M] MCSend  the same for the `Send` of the module M
@@ -21,7 +21,7 @@ from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import SpecErrors
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.tla.language import errors, syntax
-from spectrace.core.tla.language.config import Assignment, Config, Word
+from spectrace.core.tla.language.config import Assignment, Config, Inline, Word
 from spectrace.core.tla.language.errors import count_arguments
 from spectrace.core.tla.language.expand import Overrides
 from spectrace.core.tla.language.modules import ModuleLoader
@@ -31,7 +31,7 @@ from spectrace.core.tla.language.replaced_builtins import ReplacedBuiltins, list
 from spectrace.core.tla.language.selection import select
 from spectrace.core.tla.language.syntax import Module, Symbol
 from spectrace.core.tla.semantics import builtins
-from spectrace.core.tla.semantics.terms import FALSE, TRUE, Kind, Term
+from spectrace.core.tla.semantics.terms import FALSE, TRUE, Kind, make
 
 
 def find_symbol(module: Module, word: Word) -> Symbol:
@@ -71,15 +71,15 @@ def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Ove
         name = assignment.name
         value = assignment.value
         module = _find_module(assignment.module, loader) if assignment.module else root
-        if isinstance(value, Term) and name.text.split("!")[0] not in module.symbols:
-            if value.kind is not Kind.MODEL_VALUE or value.data != name.text:
+        if not isinstance(value, Word) and name.text.split("!")[0] not in module.symbols:
+            if value is not make(Kind.MODEL_VALUE, data=name.text):
                 remedy = suggest_name(name.text, module.symbols) or "remove it"
                 warning = f"{name.location}: the spec has no `{name.text}`"
                 loader.omit(describe_entry(name, "the spec has no such name", remedy, warning))
             continue
         symbol = find_symbol(module, name)
         is_variable = isinstance(symbol, syntax.Declaration) and symbol.is_variable
-        if is_variable and isinstance(value, Term):
+        if is_variable and not isinstance(value, Word):
             reason = "is a VARIABLE, so this value is ignored, as in TLC"
             remedy = "did you mean to declare it as a CONSTANT?"
             warning = f"{name.location}: `{name.text}` {reason}; {remedy}"
@@ -106,7 +106,7 @@ def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Ove
             _check_arguments(symbol, assignment)
             table = replacements.setdefault(symbol, {})
             assert isinstance(table, dict)
-            table[assignment.arguments] = value
+            table[assignment.arguments] = value.definition if isinstance(value, Inline) else value
     overrides.find_definition = ReplacedBuiltins(overrides, loader).find_definition
     _check_chains(config)
     _check_constants(root, overrides, config)

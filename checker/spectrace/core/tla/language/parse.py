@@ -13,13 +13,13 @@ from collections.abc import Callable
 
 from tree_sitter import Node
 
-from spectrace.core.base.source import Source
+from spectrace.core.base.source import Source, Span
 from spectrace.core.tla.language import errors, syntax
 from spectrace.core.tla.language.grammar import ARROW_HINT, parse_tree
 from spectrace.core.tla.language.operators import OPERATORS, SYNONYMS
 from spectrace.core.tla.language.precedence import Occurrence, Operand, group
 from spectrace.core.tla.language.syntax import Construct, Expression, Parameter, Reference
-from spectrace.core.tla.language.text import Code, blank_comments, locate_offset, parse_number
+from spectrace.core.tla.language.text import Code, blank_comments, parse_number
 from spectrace.core.tla.semantics.terms import Kind, Location, string
 
 # Tokens that tree-sitter names, but which carry no information.
@@ -59,14 +59,20 @@ def parse_module(code: Code, *, any_numbers: bool = False) -> syntax.Module:
         raise errors.too_deep(location) from None
 
 
-def parse_expression(source: Source) -> Expression:
-    """Parses a text that must be exactly one expression. Raises SpecErrors."""
-    code = Code(source, blank_comments(source), "---- MODULE Expression ----\nValue ==\n", "\n====")
+def parse_expression(source: Source, part: str | None = None) -> Expression:
+    """Parses a text that must be exactly one expression. Raises SpecErrors.
+
+    part: the text with blanks for its comments and for all that is before the expression.
+    """
+    text = blank_comments(source) if part is None else part
+    code = Code(source, text, "---- MODULE Expression ----\nValue ==\n", "\n====")
     tree = parse_tree(code)
     units = _Reader(code).read_module(tree).units
     has_rest = bool(code.data[tree.end_byte :].strip())
     if has_rest or len(units) != 1 or not isinstance(units[0], syntax.Definition):
-        location = locate_offset(source, 0, 1)
+        start = len(text) - len(text.lstrip())
+        line, column = text.count("\n", 0, start) + 1, start - text.rfind("\n", 0, start)
+        location = Location(source, Span(line, column, line, column + 1))
         raise errors.error(errors.SYNTAX, "this is not one expression", location)
     return units[0].body
 

@@ -481,6 +481,13 @@ class Resolver:
         )
 
 
+class ShadowingResolver(Resolver):
+    """Resolves expressions from outside any module, whose local names may hide others."""
+
+    def add(self, symbol: Symbol, is_local: bool = True) -> None:
+        self.scope[symbol.name] = symbol
+
+
 def _precedes_arrow(location: Location) -> bool:
     """Is the name at this location the `a` of `[a -> ...`, a likely slip for `[a |-> ...`?"""
     span = location.span

@@ -182,6 +182,8 @@ class Binding(Expression):
     body: Expression
     is_temporal: bool = False
     """Is it `\\EE` or `\\AA`?"""
+    invents_value: bool = False
+    """Is it the body of `None == CHOOSE v : v \\notin S`, for which a model value can stand?"""
 
     @property
     def names(self) -> list[Parameter]:
