@@ -146,7 +146,7 @@ def test_an_object_may_be_an_algorithm(tmp_path):
 def test_the_explorer_shows_its_command_line():
     keywords = {"sizes": {"N": 2, "on": True}, "library": ["a", "b"], "start": "t", "binding": None}
     expected = "spectrace explore s -D N=2 -D on=true --library a --library b --from t"
-    assert _format_command_line("s", keywords) == expected
+    assert _format_command_line("explore", "s", keywords, {}) == expected
 
 
 def test_help_lists_eight_commands_first_and_each_command_once(cli):

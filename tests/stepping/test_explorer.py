@@ -12,6 +12,7 @@ import pytest
 import spectrace
 from spectrace import cli
 from spectrace.core.engines.replay import outcomes
+from spectrace.core.explorer.reloading import Versions
 from spectrace.core.explorer.session import Explorer
 from spectrace.core.explorer.terminal import run_terminal
 
@@ -188,7 +189,7 @@ def test_in_a_terminal(run: Explorer, tmp_path: Path) -> None:
             raise EOFError
         return line
 
-    run_terminal(run, read, printed.extend)
+    run_terminal(Versions(run), read, printed.extend)
     text = "\n".join(printed)
     assert (
         "after 2 steps" in text

@@ -11,13 +11,14 @@ from typing import Any
 import pytest
 
 import spectrace
+from spectrace.core.explorer.reloading import Versions
 from spectrace.core.explorer.server import ExplorerServer
 
 
 @pytest.fixture(scope="module")
 def server() -> Iterator[ExplorerServer]:
     with ExplorerServer(
-        spectrace.explorer("two_phase_commit"), "spectrace explore two_phase_commit"
+        Versions(spectrace.explorer("two_phase_commit")), "spectrace explore two_phase_commit"
     ) as running:
         threading.Thread(target=running.work, daemon=True).start()
         yield running
@@ -67,6 +68,9 @@ def test_the_page_and_its_requests(server: ExplorerServer) -> None:
     assert json.loads(json.loads(ask(server, "POST", "/save", {"choices": [0, 1]})[1])["text"])[
         "states"
     ]
+    assert json.loads(ask(server, "POST", "/version", {"choices": []})[1]) == {"version": 0}
+    view = json.loads(ask(server, "POST", "/view", {"choices": [0, 1], "scenario": True})[1])
+    assert view["scenario"] == ["scenario as_explored in three\n    RM1: Prepare", ""]
 
 
 @pytest.mark.parametrize(
@@ -96,6 +100,8 @@ def test_other_pages_are_refused(
         ("/view", b"{", 400),
         ("/view", [1], 400),
         ("/view", {"choices": "0"}, 400),
+        ("/view", {"choices": [0], "version": 1}, 400),
+        ("/view", {"choices": [0], "version": "0"}, 400),
         ("/view", {"choices": [0, 99]}, 422),
         ("/view", {"choices": [0, "1"]}, 422),
         ("/view", {"choices": [-1]}, 422),
@@ -120,7 +126,7 @@ def test_a_request_that_is_too_long(server: ExplorerServer) -> None:
 
 def test_a_port_that_is_taken(server: ExplorerServer) -> None:
     with pytest.raises(spectrace.UsageError, match=f"--port {server.server_port}"):
-        ExplorerServer(server.explorer, "", server.server_port)
+        ExplorerServer(server.versions, "", server.server_port)
 
 
 def test_a_forwarded_port_of_another_number(server: ExplorerServer) -> None:

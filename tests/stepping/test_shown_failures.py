@@ -18,6 +18,7 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.checking.api import check
 from spectrace.core.engines.results import Verdict
 from spectrace.core.explorer.page import render_view
+from spectrace.core.explorer.scenarios import write_scenario
 from spectrace.core.explorer.session import Explorer, _read_file
 from spectrace.core.report.trace import ItfCodec
 from spectrace.core.report.trace.states import cut_trace
@@ -163,7 +164,7 @@ def test_identities_of_a_huge_sort_are_read_back() -> None:
 def test_a_scenario_can_be_pasted(steps: int) -> None:
     text = DIAL + "param top: int\ninstance one: top = 1\ninstance two: top = 2\n"
     run = spectrace.explorer(text, "two").go([0] * (steps + 1))
-    (scenario,) = spectrace.load(text + render_view(run)["scenario"] + "\n").scenarios
+    (scenario,) = spectrace.load(text + write_scenario(run)[0] + "\n").scenarios
     assert scenario.instances == ("two",) and len(scenario.events) == max(steps, 1)
 
 
@@ -396,6 +397,43 @@ def test_a_cycle_is_judged_by_the_fairness_of_an_abstract_spec(action, claims, t
     assert list_claims(run) == claims
     assert [x.holds for x in run.properties if x.name == "turns"] == [not claims]
     assert ("requires `fair Turn`" in str(run)) == bool(claims)
+
+
+@pytest.mark.parametrize(("word", "names"), [("fair ", ["the fairness of turns"]), ("", [])])
+def test_the_fairness_of_an_abstract_spec_is_not_said_to_hold(word, names, tmp_path) -> None:
+    (tmp_path / "turns.spec").write_text(TURNS.replace("fair ", word))
+    (spec := tmp_path / "lazy.spec").write_text(TURNS.replace("turns", "lazy") + "refines turns\n")
+    run = spectrace.explorer(spec).take("Turn")
+    assert render_view(run)["undecided"] == names
+    assert ("not checked here: the fairness of turns" in run.lines()) == bool(names)
+
+
+def test_a_property_of_a_module_may_hold_only_in_part(tmp_path: Path) -> None:
+    module = "---- MODULE M ----\nVARIABLE n\nSpec == n = 0 /\\ [][n' = 1]_n\n"
+    (spec := tmp_path / "M.tla").write_text(module + "Fair == Spec /\\ WF_n(n' = 1)\n====")
+    spec.with_suffix(".cfg").write_text("SPECIFICATION Spec PROPERTY Fair")
+    assert render_view(spectrace.explorer(spec))["undecided"] == ["the liveness of Fair"]
+
+
+def test_only_an_initial_state_must_be_one_of_the_abstract_spec() -> None:
+    run = spectrace.explorer("two_phase_commit", "atomic").take("RM1: Prepare")
+    start = run.presenter, run._states[-1:]
+    assert list_claims(Explorer(*start)) == ["violated: atomic_commit"]
+    assert list_claims(Explorer(*start, "after line 1")) == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", ["log", "record"])
+def test_the_state_after_a_log_is_no_initial_state(kind: str, cli: Command, tmp_path: Path) -> None:
+    log = TRACES / "two_phase_commit/rejected/aborts_on_commit.ndjson"
+    if kind == "record":
+        flags = ["-i", "atomic", "--simulate", "--seed", "1", "--duration", "1s"]
+        cli("run", "two_phase_commit", *flags, "--record", log := tmp_path / "run.ndjson")
+    run = spectrace.explorer("two_phase_commit", start=log)
+    assert list_claims(run) == [] and "initially" not in run.html()
+    assert "the fairness of atomic_commit" in render_view(run)["undecided"]
+    assert list_claims(reopen(run.take(0), "two_phase_commit", tmp_path)) == []
+    assert [x.holds for x in run.properties if x.name == "atomic_commit"] == [True]
 
 
 SUMS = """protocol sums

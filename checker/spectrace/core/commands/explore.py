@@ -7,14 +7,17 @@ import re
 import sys
 import webbrowser
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, cast
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.files import is_stream
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.flags import SHARED, Flag
 from spectrace.core.engines.results import Result, Trace
 from spectrace.core.explorer.api import explorer
+from spectrace.core.explorer.reloading import Versions
 from spectrace.core.report.output import print_json, print_lines
 from spectrace.core.spec.language.settings import format_size
 from spectrace.core.system import IS_MACOS, IS_WINDOWS
@@ -66,13 +69,15 @@ def _parse_choices(text: str) -> list[int]:
     return [int(x) for x in text.split(".")]
 
 
-def _format_command_line(spec: str, keywords: dict[str, Any]) -> str:
-    """The command line that starts this exploration again."""
+def _format_command_line(
+    name: str, spec: str, selection: dict[str, Any], changes: dict[str, Any]
+) -> str:
+    """The line of the command with this name, for the keywords of `selection` and `changes`."""
     flags = SHARED | {flag.parameter: flag for flag in FLAGS}
-    words = ["spectrace", "explore", spec]
-    for keyword, given in keywords.items():
+    words = ["spectrace", name, spec]
+    for keyword, given in (selection | changes).items():
         if isinstance(given, dict):
-            given = [f"{name}={format_size(value)}" for name, value in given.items()]
+            given = [f"{key}={format_size(value)}" for key, value in given.items()]
         for value in filter(None, [given] if isinstance(given, str) else given or []):
             words += [flags[keyword].spellings[0], value]
     return join_words(words)
@@ -131,17 +136,27 @@ def command(
     if json:
         print_json(run.data())
         return 0
+    # The steps of a trace are carried over like any others, since an edit may well forbid them.
+    reopen = partial(explorer, spec, start=file, step=step, binding=binding, **selection)
+    if counterexample:
+        reopen = partial(reopen, start=None)
+    elif start and run._files and not run._is_from_log:  # without files, no spec is run
+        reopen = partial(reopen, start=None, step=None, **run._describe_instance())
+    inputs = [x for x in (spec, file, binding) if isinstance(x, str)]
+    is_read_once = any(x == "-" or is_stream(Path(x)) for x in inputs)
+    versions = Versions(run, None if is_read_once else reopen)
     # Without a browser the terminal is used, unless `--port` or `--no-open` asks for the page.
     if terminal or (opens and not (port or _has_browser())):
         from spectrace.core.explorer.terminal import run_terminal
 
-        run_terminal(run, _read_line, print_lines)
+        run_terminal(versions, _read_line, print_lines)
         return 0
     from spectrace.core.explorer.server import ExplorerServer
 
-    again = _format_command_line(spec, {**selection, "start": start, "binding": binding})
+    again = _format_command_line("explore", spec, selection, {"start": start, "binding": binding})
     again += " --counterexample" if counterexample else ""
-    with ExplorerServer(run, again, port) as server:
+    replay = None if is_read_once else partial(_format_command_line, "scenario", spec, selection)
+    with ExplorerServer(versions, again, port, replay) as server:
         print_lines([server.address, "Press Ctrl-C to stop."])
         if opens:
             webbrowser.open(server.address)

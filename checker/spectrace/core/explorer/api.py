@@ -14,7 +14,7 @@ from spectrace.core.base.toml_file import TomlFile
 from spectrace.core.checking.any_spec import AnySpec
 from spectrace.core.checking.loading import choose_loader
 from spectrace.core.engines.results import State, Trace
-from spectrace.core.explorer.session import BEGIN, Explorer
+from spectrace.core.explorer.session import BEGIN, INITIALLY, Explorer
 from spectrace.core.models.loading.instances import locating_errors
 from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.models.presenter import Presenter
@@ -112,7 +112,7 @@ def _follow_explanation(
     if start is None:
         return RecordedExplorer(document, file, step, "no spec is run for this file")
     presenter, first, origin = start
-    begin = str(document["#meta"].get(BEGIN, "initially"))
+    begin = str(document["#meta"].get(BEGIN, INITIALLY))
     try:
         return Explorer(presenter, [first], begin, origin).replay(_resume_at(document, step))
     except UsageError as error:

@@ -1,17 +1,21 @@
 // The explorer. A trace is a list of choices: the index of an initial state, then that of each step.
 // The server turns choices into a view (see page.py), and the address holds them as #0.2.1.
+// Choices belong to a version of the spec (see reloading.py), which each entry of the history keeps.
+
+const POLL_MILLISECONDS = 1000;
 
 let view = null;
 let redoChoices = [];
 let isBusy = false;
+let isAddressNew = false;  // the browser has moved to an entry that is not shown yet
 
 // ── requests ──
 
-async function post(path, body) {
+async function post(path, body = {}) {
   const response = await fetch(path, {
     method: 'POST',
     headers: { 'Content-Type': 'application/json', 'X-Token': data.token },
-    body: JSON.stringify(body),
+    body: JSON.stringify({ version: view?.version, choices: view?.choices, scenario: !$('texts').hidden, ...body }),
   });
   const reply = await response.json();
   if (!response.ok) throw new Error(reply.error);
@@ -37,28 +41,38 @@ async function runExclusively(request) {
     isBusy = false;
     document.body.classList.remove('busy');
   }
+  if (isAddressNew) await followAddress();
 }
 
-const go = (choices, redo = []) => runExclusively(async () => {
-  show(await post('view', { choices }), redo);
+const go = choices => runExclusively(async () => {
+  show(await post('view', { choices }), String(choices) !== String(view.choices));
   showStatus('');
 });
+
+// Notices an edit. If the server does not answer, `go` says so.
+async function poll() {
+  if (!view || isBusy || document.hidden) return;
+  const { version } = await post('version').catch(() => ({}));
+  if (version !== view.version || !($('texts').hidden || view.scenario)) await go(view.choices);
+}
+
+async function keepPolling() {
+  await poll();
+  setTimeout(keepPolling, POLL_MILLISECONDS);
+}
 
 const reach = () => runExclusively(async () => {
   if (!$('goal').value.trim()) return;
   showStatus('searching …');
-  const reply = await post('reach', { choices: view.choices, goal: $('goal').value });
-  if (!reply.reached) {
-    showStatus('no such state is reachable from here', true);
-    return;
-  }
-  const steps = reply.choices.length - view.choices.length;
-  show(reply, []);
-  showStatus(steps ? `${steps} step${steps > 1 ? 's' : ''}` : 'it is true here');
+  const reply = await post('reach', { goal: $('goal').value });
+  const steps = reply.added;
+  show(reply, steps > 0);
+  if (!reply.reached) showStatus('no such state is reachable from here', true);
+  else showStatus(steps ? `${steps} step${steps > 1 ? 's' : ''}` : 'it is true here');
 });
 
 const save = () => runExclusively(async () => {
-  const { text } = await post('save', { choices: view.choices });
+  const { text } = await post('save');
   const link = element('a');
   link.href = URL.createObjectURL(new Blob([text], { type: 'application/json' }));
   link.download = data.name;
@@ -68,9 +82,12 @@ const save = () => runExclusively(async () => {
 
 // ── showing a view ──
 
-function show(newView, redo) {
+// isMove: the user has gone to another state, which the browser's Back can undo.
+function show(newView, isMove) {
+  const known = view?.version === newView.version && view ? [...view.choices, ...redoChoices] : [];
   view = newView;
-  redoChoices = redo;
+  redoChoices = view.choices.every((n, i) => n === known[i]) ? known.slice(view.choices.length) : [];
+  document.querySelector('header').outerHTML = view.header;  // escaped by the server
   showFailures();  // first, as it changes the space for the trace
   showTrace();
   showState();
@@ -78,9 +95,12 @@ function show(newView, redo) {
   showProperties();
   showDisabledActions();
   document.querySelector('aside').scrollTop = 0;
-  $('text').textContent = view.scenario;
-  $('call').textContent = `${data.call} --at ${view.choices.join('.')}`;
-  history.replaceState(null, '', '#' + view.choices.join('.'));
+  [$('text').textContent, $('replay').textContent] = view.scenario ?? ['', ''];
+  // After an edit, there may be no counterexample.
+  const call = view.version ? data.call.replace(/ --counterexample$/, '') : data.call;
+  $('call').textContent = `${call} --at ${view.choices.join('.')}`;
+  if (isAddressNew) return;
+  history[isMove ? 'pushState' : 'replaceState'](view.version, '', '#' + view.choices.join('.'));
 }
 
 // These are above all that scrolls, and so stay in view.
@@ -129,7 +149,7 @@ function showEnabledSteps() {
   });
   if (view.choices.length === 1 && view.starts > 1) {
     const [start] = view.choices;
-    const button = element('button', `another initial state (${start + 1} of ${view.starts})`);
+    const button = element('button', `another ${view.initial ? 'initial' : 'first'} state (${start + 1} of ${view.starts})`);
     button.onclick = () => go([(start + 1) % view.starts]);
     items.unshift(button);
   }
@@ -169,26 +189,31 @@ function showDisabledActions() {
 // Goes back to the state after step n. The later steps can be redone.
 function rewind(n) {
   if (n < 0 || n >= view.choices.length - 1) return;
-  go(view.choices.slice(0, n + 1), [...view.choices.slice(n + 1), ...redoChoices]);
+  go(view.choices.slice(0, n + 1));
 }
 
 const first = () => rewind(0);
 const back = () => rewind(view.choices.length - 2);
 
 function forward() {
-  if (redoChoices.length) go([...view.choices, redoChoices[0]], redoChoices.slice(1));
+  if (redoChoices.length) go([...view.choices, redoChoices[0]]);
 }
 
 // An address that does not apply leaves its error on the page, beside the last or the first view.
-async function followAddress() {
+const followAddress = () => runExclusively(async () => {
+  isAddressNew = false;
   const address = location.hash.slice(1);
-  if (/^(\d{1,9}(\.\d{1,9})*)?$/.test(address)) await go(address ? address.split('.').map(Number) : []);
-  else showStatus('expected numbers separated by dots', true);
-  if (!$('said').className) return;
-  const error = $('said').textContent;
-  if (!view) await go([]);
-  showStatus(`#${address}: ${error}`, true);
-}
+  try {
+    if (!/^(\d{1,9}(\.\d{1,9})*)?$/.test(address)) throw new Error('expected numbers separated by dots');
+    const choices = address ? address.split('.').map(Number) : [];
+    show(await post('view', { choices, version: history.state ?? undefined }), false);
+    showStatus('');
+  } catch (error) {
+    if (!view) show(await post('view', { choices: [] }), false);
+    error.message = `#${address}: ${error.message}`;
+    throw error;
+  }
+});
 
 $('first').onclick = first;
 $('back').onclick = back;
@@ -198,6 +223,7 @@ $('save').onclick = save;
 $('scenario').onclick = () => {
   $('texts').hidden = !$('texts').hidden;
   $('state').hidden = !$('texts').hidden;
+  if (!$('texts').hidden) go(view.choices);  // or `poll`, if a request is under way
 };
 $('goal').addEventListener('keydown', event => {
   if (event.key === 'Enter') reach();
@@ -211,5 +237,9 @@ for (let digit = 0; digit <= 9; digit++) {
   keys[digit] = () => $('next').querySelector(`[data-m="${digit}"]`)?.click();
 }
 bindKeys(keys);
-addEventListener('hashchange', followAddress);
+addEventListener('popstate', () => {
+  isAddressNew = true;  // if a request is under way, the address is followed after it
+  followAddress();
+});
 followAddress();
+keepPolling();

@@ -5,12 +5,10 @@ All text from specs and traces is escaped here, or sent as JSON and set as text 
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.explorer.session import EnabledStep, Explorer, PropertyValue
-from spectrace.core.models.spec.machine import SpecMachine
+from spectrace.core.explorer.session import INITIALLY, EnabledStep, Explorer, PropertyValue
 from spectrace.core.report.diagrams.document import html_document, render_header
 from spectrace.core.report.diagrams.layout import SCREEN_WIDTH, DiagramLayout
 from spectrace.core.report.diagrams.page import render_table, script_data
@@ -36,7 +34,8 @@ BODY = """<div id="failures" class="why" role="alert" hidden></div>
 <button id="forth" title="forward (→)">›</button><span id="now" aria-live="polite"></span>
 <button id="scenario">as scenario</button><button id="save">save</button>
 </nav><div id="state"></div>
-<div id="texts" hidden><pre id="text"></pre><pre id="call"></pre></div></footer>"""
+<div id="texts" hidden><pre id="text"></pre><pre id="replay"></pre><pre id="call"></pre></div>
+</footer>"""
 
 
 def render_page(explorer: Explorer, token: str, command: str) -> str:
@@ -47,9 +46,7 @@ def render_page(explorer: Explorer, token: str, command: str) -> str:
         token: The secret that the script must send with each request.
         command: The command line that opens the same spec again.
     """
-    title = explorer.title
-    sizes = explorer.sizes_text()
-    body = [*render_header(title, [sizes] if sizes else []), BODY]
+    body = [_render_title(explorer), BODY]
     data = {
         "token": token,
         "call": escape_invisible(command),
@@ -57,22 +54,27 @@ def render_page(explorer: Explorer, token: str, command: str) -> str:
     }
     style = Path(__file__).with_name("explore.css").read_text(encoding="utf-8")
     script = Path(__file__).with_name("explore.js").read_text(encoding="utf-8")
-    return html_document(title, style, body, data, script, has_server=True)
+    return html_document(explorer.title, style, body, data, script, has_server=True)
+
+
+def _render_title(explorer: Explorer) -> str:
+    return "".join(render_header(explorer.title, filter(None, [explorer.sizes_text()])))
 
 
 def render_view(explorer: Explorer) -> dict[str, Any]:
     """What the page shows: the trace so far, the state, and the steps that are enabled in it."""
     failures = explorer._list_failures()
     is_wrong = any(failure.step is None for failure in failures)
-    diagram = explorer.diagram(title="", begin=explorer.begin, wrong=is_wrong)
+    diagram = explorer.diagram(title="", wrong=is_wrong)
     failed = {failure.name for failure in failures}
-    undecided = [name for name in explorer._list_undecided() if name not in failed]
     layout = DiagramLayout(diagram, SCREEN_WIDTH - STEP_LIST_WIDTH)
     trace = script_data(layout)
     blocked = [(", ".join(row.who), row.action, row.why) for row in explorer.blocked]
     return {
         "choices": explorer.choices,
+        "header": _render_title(explorer),
         "starts": len(explorer.starts),
+        "initial": explorer.begin == INITIALLY,
         "rows": "".join(render_table(layout)),
         "wide": layout.total_width,
         "told": layout.details_width,
@@ -84,24 +86,11 @@ def render_view(explorer: Explorer) -> dict[str, Any]:
         "complete": explorer.complete,
         "properties": [_property_data(x) for x in explorer.properties if x.name not in failed],
         "failures": list(map(_property_data, failures)),
-        "undecided": list(map(escape_invisible, undecided)),
+        "undecided": list(map(escape_invisible, explorer._list_undecided(failed))),
         "remarks": list(map(escape_invisible, explorer._list_remarks())),
         "blocked": [tuple(map(escape_invisible, row)) for row in blocked],
         "labels": [escape_invisible(label) for label in explorer.labels],
-        "scenario": "\n".join(map(escape_invisible, _write_scenario(explorer))),
     }
-
-
-def _write_scenario(explorer: Explorer) -> Iterator[str]:
-    """The trace as a declaration that can be pasted into the spec."""
-    instance = explorer.names[1]
-    is_declared = isinstance(machine := getattr(explorer, "machine", None), SpecMachine) and (
-        instance in machine.instance.model.instances
-    )
-    yield "scenario as_explored" + (f" in {instance}" if is_declared else "")
-    if explorer.begin != "initially":
-        yield f"    ...  # {explorer.begin}"
-    yield from (f"    {label}" for label in explorer.labels or ["expect true"])
 
 
 def _step_data(step: EnabledStep) -> dict[str, Any]:

@@ -6,12 +6,13 @@ with messages from outside, or of a history. The only enabled step is the next o
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.engines.results import State, Step, Trace
-from spectrace.core.explorer.session import EnabledStep, Explorer, PropertyValue
+from spectrace.core.explorer.session import INITIALLY, EnabledStep, Explorer, PropertyValue
 from spectrace.core.report.diagrams.diagram import Diagram, diagram_from_itf
 from spectrace.core.report.explanations.reasons import BlockedAction
 from spectrace.core.report.trace import read_frames
@@ -30,7 +31,7 @@ class RecordedExplorer(Explorer):
         self._files = {}
         self.title = file
         self.names = "trace", ""
-        self._start([self._frames[0].values], "initially")
+        self._start([self._frames[0].values], INITIALLY)
         for _ in self._frames[1:][:step]:
             self.take(0)
 
@@ -70,7 +71,7 @@ class RecordedExplorer(Explorer):
     def _list_failures(self) -> list[PropertyValue]:
         return self.properties
 
-    def _list_undecided(self) -> list[str]:
+    def _list_undecided(self, failed: Collection[str]) -> list[str]:
         return ["all properties"]
 
     @property

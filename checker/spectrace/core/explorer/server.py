@@ -23,7 +23,9 @@ from spectrace.core.base.errors import Error, UsageError
 from spectrace.core.base.nesting import limit_json
 from spectrace.core.base.threads import wait_for_item
 from spectrace.core.explorer.page import render_page, render_view
-from spectrace.core.explorer.session import Explorer, describe_error
+from spectrace.core.explorer.reloading import Versions
+from spectrace.core.explorer.scenarios import FormatCommand, write_scenario
+from spectrace.core.explorer.session import describe_error
 from spectrace.core.system import IS_WINDOWS
 
 HOST = "127.0.0.1"
@@ -57,21 +59,30 @@ class ExplorerServer(ThreadingHTTPServer):
     be enforced only in the main thread.
 
     Args:
-        explorer: The session to serve.
+        versions: The session to serve.
         command: The command line that opens the same spec again.
         port: The port to listen on; 0 selects a free one.
+        format_command: Makes the command that replays a scenario, if there is one.
     """
 
     daemon_threads = True
     allow_reuse_address = not IS_WINDOWS  # there it would share a port that is in use
 
-    def __init__(self, explorer: Explorer, command: str, port: int = 0) -> None:
+    def __init__(
+        self,
+        versions: Versions,
+        command: str,
+        port: int = 0,
+        format_command: FormatCommand | None = None,
+    ) -> None:
         try:
             super().__init__((HOST, port), ExplorerHandler)
         except OSError as error:
             message = f"--port {port}: {error.strerror or error}"
             raise UsageError(message, "without --port, a free port is chosen") from None
-        self.explorer = explorer
+        self.versions = versions
+        self.format_command = format_command
+        explorer = versions.explorers[0]
         self.token = secrets.token_urlsafe(24)
         self.jobs: Queue[tuple[Callable[[], Any], Future[Any]]] = Queue()
         self.page = render_page(explorer, self.token, command).encode()
@@ -109,7 +120,7 @@ class ExplorerServer(ThreadingHTTPServer):
 
 
 class ExplorerHandler(BaseHTTPRequestHandler):
-    """GET / is the page. POST /view, /reach and /save take and return JSON."""
+    """GET / is the page. POST /version, /view, /reach and /save take and return JSON."""
 
     server: ExplorerServer
     protocol_version = "HTTP/1.1"
@@ -186,19 +197,30 @@ class ExplorerHandler(BaseHTTPRequestHandler):
         return JSON, self.server.run_in_worker(lambda: msgspec.json.encode(self._execute(request)))
 
     def _execute(self, request: dict[str, Any]) -> dict[str, Any]:
-        explorer = self.server.explorer
+        latest = self.server.versions.refresh()
+        reply: dict[str, Any] = {"version": latest}
+        if self.path == "/version":
+            return reply
         # Each request has the whole trace, as the index of its start and of each step.
+        version = request.get("version", latest)
+        if type(version) is not int or not 0 <= version <= latest:
+            raise RequestError(HTTPStatus.BAD_REQUEST, "there is no such version")
         try:
-            explorer.go(request["choices"])
+            explorer = self.server.versions.go(version, request["choices"])
             match self.path:
                 case "/view":
-                    return render_view(explorer)
+                    pass
                 case "/reach":
+                    before = len(explorer)
                     reached = explorer.reach(str(request.get("goal", "")), SEARCH_SECONDS)
-                    return render_view(explorer) | {"reached": reached}
+                    reply |= {"reached": reached, "added": len(explorer) - before}
                 case "/save":
                     return {"text": explorer.itf()}
+                case _:
+                    raise RequestError(HTTPStatus.NOT_FOUND, "unknown path")
+            if request.get("scenario"):  # only on demand, as it takes a search
+                reply["scenario"] = write_scenario(explorer, self.server.format_command)
+            return reply | render_view(explorer)
         except Error as error:
             text = "; ".join(describe_error(error))
             raise RequestError(HTTPStatus.UNPROCESSABLE_ENTITY, text) from None
-        raise RequestError(HTTPStatus.NOT_FOUND, "unknown path")

@@ -16,7 +16,7 @@ Quint. An *identity* is a member of one of the spec's sorts, such as the node `R
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from itertools import islice
 from pathlib import Path
@@ -62,6 +62,7 @@ EVALUATION_SECONDS = 2.0
 MAX_MEMORY = 1 << 30
 TOO_SLOW = ("evaluation takes too long",)
 
+INITIALLY = "initially"  # describes the first state, unless that comes after a log
 BEGIN = "begin"  # in the `#meta` of a saved trace: describes the first state after a log
 
 
@@ -136,7 +137,7 @@ class Explorer:
         self,
         presenter: Presenter,
         starts: Sequence[State] | None = None,
-        begin: str = "initially",
+        begin: str = INITIALLY,
         origin: Mapping[str, Any] = EMPTY,
     ) -> None:
         self._origin = origin  # entries of `#meta` from which the instance of a log is made again
@@ -169,6 +170,7 @@ class Explorer:
         # The values of the properties in the first of `_states`, as far as they are known.
         self._values: list[list[PropertyValue]] = []
         self._remarks: list[str] = []
+        self._news: list[str] = []  # what has become of the last edit (reloading.py)
 
     def _iterate_initial(self) -> Iterator[State]:
         return map(self.presenter.export_state, self.machine.initial_states())
@@ -317,19 +319,25 @@ class Explorer:
                     failures.setdefault(value.name, replace(value, step=step))
         return list(failures.values())
 
-    def _list_undecided(self) -> list[str]:
+    def _list_undecided(self, failed: Collection[str]) -> list[str]:
         """What `check` decides, and neither `properties` nor `_list_failures` does."""
         names = [*self.machine.liveness, *(x.subject for x in self.presenter.omissions)]
+        split = {x.name for x in self.machine.properties}  # a PROPERTY of TLA+ may be both
+        names = [f"the liveness of {x}" if x in split else x for x in names if x not in failed]
+        fair = self.presenter.list_fair_refinements()
+        names += [f"the fairness of {name}" for name in fair if name not in failed]
         if len(self._values) < len(self):
             names.append(f"the states from step {len(self._values)} to the last but one")
         return names
 
     def _list_applicable(self, steps: int) -> list[Property]:
         # A property of initial states applies only before the first step, and one of steps only
-        # after it.
-        skipped = "initial" if steps else "step"
+        # after it. A refinement is both, but the state after a log is no initial state.
+        skipped = ["initial" if steps else "step"]
+        if not steps and self.begin != INITIALLY:
+            skipped += ["initial", "refinement"]
         properties = (*self.machine.properties, *self.machine.refinements)
-        return [prop for prop in properties if prop.kind != skipped]
+        return [prop for prop in properties if prop.kind not in skipped]
 
     def _evaluate_state(self, steps: int) -> Iterator[PropertyValue]:
         """The values of the properties after so many steps."""
@@ -366,9 +374,21 @@ class Explorer:
 
     def _list_remarks(self) -> list[str]:
         """Says where the explorer does not show what the user's files have."""
-        edited = [name for name, content in self._files.items() if _read_file(name) != content]
-        advice = "has changed; restart `spectrace explore` to see that"
-        return [*self._remarks, *(f"{name} {advice}" for name in edited)]
+        advice = "has changed; start the explorer again to see that"
+        edited = [f"{name} {advice}" for name in _list_edited(self._files)]
+        return [*self._remarks, *self._news, *edited]
+
+    def _describe_instance(self) -> dict[str, Any]:
+        """The keywords that select the instance of a `.spec`; those of TLA+ are not recorded."""
+        if not isinstance(self.machine, SpecMachine):
+            return {}
+        meta = self._shown.itf()["#meta"]
+        changes = {"sizes": meta.get("sizes"), "faults": meta.get("faults", "")}
+        return {"instance": self.names[1], **changes}
+
+    @property
+    def _is_from_log(self) -> bool:
+        return self.begin != INITIALLY or bool(self._origin)
 
     def _is_deadlocked(self) -> bool:
         """Is it certain that only faults are enabled, where the spec does not allow stopping?"""
@@ -536,7 +556,7 @@ class Explorer:
 
     def diagram(self, **fields: Any) -> Diagram:
         """The diagram of the trace so far. `fields` are further fields of the `Diagram`."""
-        return self._shown.diagram(**fields)
+        return self._shown.diagram(**{"begin": self.begin} | fields)
 
     def network(self) -> list[tuple[str, str]]:
         """The messages in transit and the budgets of faults, as text."""
@@ -617,6 +637,8 @@ class Explorer:
             lines.append("    … and more: there are too many to list")
         if blocked := self.blocked:
             lines += ["disabled", *(f"    {row.label} — {row.why}" for row in blocked)]
+        if undecided := self._list_undecided({failure.name for failure in failures}):
+            lines.append(f"not checked here: {', '.join(undecided)}")
         return lines
 
     def html(self) -> str:
@@ -670,6 +692,10 @@ def _read_file(name: str) -> bytes | None:
     return None
 
 
+def _list_edited(files: Mapping[str, bytes | None]) -> list[str]:
+    return [name for name, content in files.items() if _read_file(name) != content]
+
+
 def _has_values(state: State, values: State) -> bool:
     """Returns whether a state agrees with `values`, which may lack some variables."""
     return values.items() <= state.items()
@@ -682,10 +708,13 @@ def _summarise_effect(move: EnabledStep) -> str:
     return "changes no variable" if move.is_idle or not texts else ", ".join(texts)
 
 
-def describe_error(error: Error) -> list[str]:
-    """One line for each problem with what the user has typed."""
+def describe_error(error: Error, has_places: bool = False) -> list[str]:
+    """One line for each problem with what the user has typed, or with `has_places` in a file."""
     if isinstance(error, SpecErrors):
-        problems = [(diagnostic.message, diagnostic.hint) for diagnostic in error.diagnostics]
+        problems = [
+            (f"{x.source.name}:{x.span.line}: {x.message}" if has_places else x.message, x.hint)
+            for x in error.diagnostics
+        ]
     else:
         problems = [(error.text, error.hint)]
     return [f"{message} ({hint})" if hint else message for message, hint in problems]

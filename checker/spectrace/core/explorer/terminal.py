@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 
 from spectrace.core.base.errors import Error, UsageError
+from spectrace.core.explorer.reloading import Versions
 from spectrace.core.explorer.session import Explorer, describe_error
 
 HELP = """\
@@ -17,9 +18,10 @@ quit"""
 
 
 def run_terminal(
-    explorer: Explorer, read: Callable[[str], str], write: Callable[[Iterable[str]], None]
+    versions: Versions, read: Callable[[str], str], write: Callable[[Iterable[str]], None]
 ) -> None:
     """Executes commands until `quit`, or until `read(prompt)` raises EOFError."""
+    version, explorer = 0, versions.explorers[0]
     write([*explorer.lines(), "", "`help` lists the commands"])
     while True:
         try:
@@ -28,6 +30,14 @@ def run_terminal(
             return
         if line in ("quit", "exit", "q"):
             return
+        shown, version = version, versions.refresh()
+        explorer = versions.go(shown, explorer.choices)
+        if version != shown:
+            write(explorer.lines())
+            if line.isdecimal():
+                write([f"{line} was not taken, since it may now be the number of another step"])
+            if line.isdecimal() or not line:
+                continue
         try:
             output = _execute(explorer, line)
         except Error as error:
