@@ -21,6 +21,25 @@ import sys
 
 from spectrace.core.base.version import __version__ as __version__
 
+
+def _keep_imports_eager() -> None:
+    """Exempts our modules if the program makes all imports lazy, as Python 3.15 can.
+
+    They defer their slow imports themselves. The others must not wait: drivers replace clocks and
+    locks, and a name that is resolved meanwhile would keep the replacement.
+    """
+    if getattr(sys, "get_lazy_imports", str)() == "all":
+        others = vars(sys)["get_lazy_imports_filter"]() or (lambda *_: True)
+
+        def may_wait(importer: object, *imported: object) -> object:
+            is_ours = str(importer).partition(".")[0] in ("spectrace", "spectrace_impl")
+            return not is_ours and others(importer, *imported)
+
+        vars(sys)["set_lazy_imports_filter"](may_wait)
+
+
+_keep_imports_eager()
+
 if "types" not in sys.modules:  # a `types.py` beside the user's program would hide it
     sys.path.insert(0, os.path.dirname(os.__file__))
     __import__("types")

@@ -20,7 +20,7 @@ gc.set_threshold(400_000, 5, 100)
 import threading  # noqa: E402
 from typing import NoReturn  # noqa: E402
 
-from spectrace.core.system.signals import hold_interrupts  # noqa: E402
+from spectrace.core.system.signals import hold_interrupts, keep_exit_codes  # noqa: E402
 
 # NumPy starts threads for linear algebra, which nothing here uses
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
@@ -29,6 +29,7 @@ os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 def main() -> NoReturn:
     """Runs the command line and exits."""
     hold_interrupts()  # until `spectrace.cli.run`
+    keep_exit_codes()
     from spectrace import cli
     from spectrace.core.base.threads import STACK_BYTES
 

@@ -11,4 +11,5 @@ Tests: python -m pytest tests/impl
 PYTEST_DONT_REWRITE: else pytest warns if a program has imported this package before it starts.
 """
 
-import spectrace  # noqa: F401  first, as it guards against a foreign `types.py`
+# This must come first, as it guards against lazy imports and a foreign `types.py`.
+__import__("spectrace")

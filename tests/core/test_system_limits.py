@@ -38,7 +38,7 @@ def test_a_cgroup_of_version_1_has_the_limit_of_a_parent_that_is_not_mounted(tmp
 
 
 def test_macos_does_its_work_without_a_fork(monkeypatch):
-    monkeypatch.setattr("spectrace.core.base.side_task.IS_MACOS", True)
+    monkeypatch.setattr("spectrace.core.base.children.IS_MACOS", True)
     done = []
     list(workers.run_in_workers(done.append, [1, 2], 2))
     assert done == [1, 2]

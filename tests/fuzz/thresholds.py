@@ -95,12 +95,12 @@ DIVIDED_AUDIT: Values = {
     "core.checking.auditing.division.count_cores": lambda: 64,
 }
 FORKED_AUDIT: Values = {
-    # This comes first, since its module copies the function of side_task when it is imported.
+    # This comes first, since its module copies the function of children when it is imported.
     "core.base.workers.can_fork": lambda: IS_LINUX,
     "core.checking.tla.forking.FORKED_STATES": 0,
     "core.checking.tla.forking.count_cores": lambda: 64,
     "core.checking.tla.forking.memory_in_use": lambda: 0,
-    "core.base.side_task.can_fork": lambda: IS_LINUX,  # beside the threads of pytest
+    "core.base.children.can_fork": lambda: IS_LINUX,  # beside the threads of pytest
 }
 # The values of a group belong together.  A trial takes a random half of the groups.
 GROUPS: list[Values] = [

@@ -15,7 +15,7 @@ from test_tla_machine_code import explore
 from tla_text import module_text
 
 import spectrace
-from spectrace.core.base import side_task
+from spectrace.core.base import children
 from spectrace.core.base.deadline import MemoryLimitExceeded
 from spectrace.core.base.errors import AuditError
 from spectrace.core.checking.tla import forking, native, vacuity
@@ -118,8 +118,8 @@ def test_goals_that_do_not_fit_together_are_searched_one_by_one(error, tmp_path,
 def test_a_fork_audits_meanwhile(config, fork, tmp_path, monkeypatch):
     expected = check(tmp_path, config, threads=1)
     assert expected.not_checked if "SYMMETRY" in config else expected.audit.liveness
-    start_fork = side_task.start_fork
-    monkeypatch.setattr(side_task, "start_fork", lambda f: start_fork(int if fork == "dies" else f))
+    start_fork = children.start_fork
+    monkeypatch.setattr(children, "start_fork", lambda f: start_fork(int if fork == "dies" else f))
     owner = (TlaEngine, "may_differ") if "SYMMETRY" in config else (native, "audit_model")
     own_calls = count_calls(monkeypatch, *owner)
     with lowered(THREADS | FORKED_AUDIT):
@@ -146,7 +146,7 @@ def side_tasks(monkeypatch: pytest.MonkeyPatch) -> list[object]:
     answers = []
 
     def run_later(task):
-        return nullcontext(lambda: (answers.append(task()), answers[-1])[1])
+        return nullcontext(lambda _: (answers.append(task()), answers[-1])[1])
 
     monkeypatch.setattr(forking, "start_side_task", run_later)
     monkeypatch.setattr(vacuity, "has_idle_core", lambda: False)
@@ -243,7 +243,7 @@ def test_long_code_is_optimised_in_a_subprocess(process, monkeypatch):
     monkeypatch.setattr(linker, "_EFFORTS", dict.fromkeys((1, 2), Effort.FULL))
     monkeypatch.setattr(machine, "count_cores", lambda: 2)
     started = threading.Event()
-    compilation = child_process.Compilation
+    compilation = child_process.start_compilation
 
     def start(*arguments):
         started.set()
@@ -251,7 +251,7 @@ def test_long_code_is_optimised_in_a_subprocess(process, monkeypatch):
             raise OSError
         return compilation(*arguments)
 
-    monkeypatch.setattr(child_process, "Compilation", start)
+    monkeypatch.setattr(child_process, "start_compilation", start)
     if process == "is stopped":
         monkeypatch.setattr(child_process, "CHILD_SCRIPT", "import time; time.sleep(600)")
     tuning = machine.Tuning(busy_runs=1)

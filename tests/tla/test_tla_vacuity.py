@@ -77,7 +77,7 @@ def test_a_fork_lists_the_same_parts(check, fork, monkeypatch):
     monkeypatch.setattr(forking, "FORKED_STATES", 0)
     monkeypatch.setattr(vacuity, "has_idle_core", lambda: True)
     monkeypatch.setattr(forking, "memory_in_use", lambda: 0)
-    monkeypatch.setattr("spectrace.core.base.side_task.can_fork", lambda: True)
+    monkeypatch.setattr("spectrace.core.base.children.can_fork", lambda: True)
     with lowered(THREADS):
         result = check(*task, threads=2)
     assert sorted(list_entries(result)) == ["Inv", "Jump"]
@@ -97,8 +97,8 @@ def test_a_fork_takes_half_of_the_code(check, fork, forked_states, monkeypatch):
         forks.append(start_fork(answer if fork == "answers" else lambda: None))
         return forks[-1]
 
-    monkeypatch.setattr("spectrace.core.base.side_task.start_fork", start)
-    monkeypatch.setattr("spectrace.core.base.side_task.can_fork", lambda: True)
+    monkeypatch.setattr("spectrace.core.base.children.start_fork", start)
+    monkeypatch.setattr("spectrace.core.base.children.can_fork", lambda: True)
     monkeypatch.setattr(linker, "_is_worth_forking", lambda _: not forks)
     monkeypatch.setattr(forking, "FORKED_STATES", forked_states)
     monkeypatch.setattr(vacuity, "has_idle_core", lambda: True)

@@ -71,6 +71,7 @@ def confirm_files(files: Mapping[str, str], options: ProveArguments) -> Confirma
                     timeout=lambda _, limit=seconds + GRACE: limit,  # type: ignore[misc]
                     end=options.end,
                     memory=options.max_memory and options.max_memory // options.jobs,
+                    retries=True,
                 )
             )
     confirmation = Confirmation()

@@ -390,7 +390,8 @@ class _Names(dict[str, Any]):
         self.module = module
 
     def __missing__(self, name: str) -> Any:
-        return self.module.get(name) or getattr(builtins, name, None) or _NotImported(name, (), {})
+        own = name in self.module and eval(name, self.module)  # which resolves a lazy import
+        return own or getattr(builtins, name, None) or _NotImported(name, (), {})
 
 
 @cache

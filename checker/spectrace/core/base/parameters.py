@@ -50,7 +50,8 @@ def _find_keyword_group(function: Callable[..., Any]) -> Any:
     """The TypedDict `T` of a parameter `**keywords: Unpack[T]`, or None."""
     for annotation in map(str, function.__annotations__.values()):
         if annotation.startswith("Unpack["):
-            return function.__globals__[annotation.removeprefix("Unpack[").removesuffix("]")]
+            # Unlike a look into the dict, `eval` resolves a lazy import.
+            return eval(annotation.removeprefix("Unpack[").removesuffix("]"), function.__globals__)
     return None
 
 

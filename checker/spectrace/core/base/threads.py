@@ -30,16 +30,36 @@ class OwnThread(threading.Thread):
     """A thread that spectrace has started, as opposed to one of the calling program.
 
     A daemon of this class holds no lock that a forked child needs, so workers.py may fork beside
-    it.
+    it. `join` raises the exception that has ended it.
     """
 
+    is_joined = True  # or else Python prints that exception
+    _error: BaseException | None = None
 
-def start_thread(target: Callable[..., object], *args: object, daemon: bool = True) -> OwnThread:
-    """Starts a thread with a large stack.
+    def run(self) -> None:
+        try:
+            super().run()
+        except BaseException as error:
+            if not self.is_joined:
+                raise
+            self._error = error
+
+    def join(self, timeout: float | None = None) -> None:
+        super().join(timeout)
+        if error := self._error:
+            self._error = None
+            raise error
+
+
+def start_thread(
+    target: Callable[..., object], *args: object, daemon: bool = True, is_joined: bool = True
+) -> OwnThread:
+    """Starts a thread with a large stack. The caller must join it, or clear `is_joined`.
 
     Raises RuntimeError if the system allows no more threads.
     """
     thread = OwnThread(target=target, args=args, daemon=daemon)
+    thread.is_joined = is_joined
     with _using_large_stacks():
         thread.start()
     return thread

@@ -14,29 +14,26 @@ import math
 import os
 import subprocess
 import sys
-import time
 from collections import deque
 from collections.abc import Callable, Generator, Iterable, Sequence
 from contextlib import suppress
 from multiprocessing.connection import Connection, Pipe, wait
 from typing import Any, NamedTuple, NoReturn
 
-from spectrace.core.base.deadline import memory_limit
+from spectrace.core.base.children import GRACE_SECONDS, POLL_SECONDS, fork_helper
+from spectrace.core.base.children import can_fork as can_fork
 from spectrace.core.base.exits import UsageError
 from spectrace.core.base.python_process import python_command
-from spectrace.core.base.side_task import can_fork as can_fork
-from spectrace.core.base.threads import start_thread
 from spectrace.core.system.clocks import perf_counter
-from spectrace.core.system.forks import kill_fork, start_fork
-from spectrace.core.system.memory import memory_in_use
+from spectrace.core.system.forks import kill_fork
 from spectrace.core.system.processes import ProcessTree, name_cause_of_death
 
-POLL_SECONDS = 0.1
-GRACE_SECONDS = 1.0  # for a worker to answer after the time limit
 # Is appended to a program that defines `work`. Its arguments are the pipe and the parent's id.
 SERVE = """
+from spectrace.core.base.children import end_with_parent
 from spectrace.core.base.workers import Connection, serve
-serve(work, Connection(int(sys.argv[1])), int(sys.argv[2]))
+end_with_parent(int(sys.argv[2]))
+serve(work, Connection(int(sys.argv[1])))
 """
 
 
@@ -46,11 +43,13 @@ class NoResult(NamedTuple):
     seconds: how long the item ran before its worker died or was killed; 0 in the other cases.
     exception: the class and message of what the function has raised.
     death: the cause of the worker's death, in words. Exceeding `memory` is a death too.
+    is_lost: a signal has caused the death, or the cause is unknown. So another try may succeed.
     """
 
     seconds: float = 0.0
     exception: str | None = None
     death: str | None = None
+    is_lost: bool = False
 
     @property
     def is_late(self) -> bool:
@@ -77,6 +76,7 @@ def run_in_workers[T, R](
     timeout: Callable[[T], float] = lambda _: math.inf,
     end: float | None = None,
     memory: int | None = None,
+    retries: bool = False,
 ) -> Generator[tuple[T, R | NoResult]]:
     """Yields each item with its result as it arrives, using up to `jobs` workers.
 
@@ -86,10 +86,13 @@ def run_in_workers[T, R](
     timeout: the seconds after which the worker of an item is killed.
     end: the time of `perf_counter` after which no item begins. Running ones get GRACE_SECONDS more.
     memory: the bytes by which each fork may grow.
+    retries: an item whose worker is lost runs once more. It gets a new worker, since it may have
+        crashed the first, or have taken all memory.
     """
     end = math.inf if end is None else end
     waiting = deque(items)
     workers: list[_Worker] = []
+    retried: list[T] = []
     try:
         while waiting or any(worker.is_busy for worker in workers):
             idle = [worker for worker in workers if not worker.is_busy]
@@ -112,7 +115,13 @@ def run_in_workers[T, R](
                 busy = [worker for worker in workers if worker.is_busy]
                 wait([worker.pipe for worker in busy], POLL_SECONDS)
                 for worker in busy:
-                    yield from worker.receive(end + GRACE_SECONDS)
+                    for item, result in worker.receive(end + GRACE_SECONDS):
+                        is_lost = isinstance(result, NoResult) and result.is_lost
+                        if retries and is_lost and item not in retried:
+                            retried.append(item)
+                            waiting.append(item)
+                        else:
+                            yield item, result
                 workers = [worker for worker in workers if not worker.pipe.closed]
     finally:
         for worker in workers:
@@ -159,7 +168,8 @@ class _Worker:
             else:
                 return []
         except EOFError, OSError:
-            result = NoResult(seconds, death=name_cause_of_death(self.kill()))
+            code = self.kill()
+            result = NoResult(seconds, death=name_cause_of_death(code), is_lost=code <= 0)
             if self._interpreter and not self._is_ready:
                 text = f"a worker process cannot start: {result.death}"
                 raise UsageError(text, "SPECTRACE_DEBUG=1 shows why") from None
@@ -185,33 +195,15 @@ def _spawn(program: str, pipe: Connection) -> ProcessTree:
 
 
 def _fork(work: Callable[[Any], object], pipe: Connection, memory: int | None) -> int:
-    if not can_fork():
-        raise OSError("the program has other threads")
-    parent = os.getpid()
-
     def run() -> None:
         sys.stderr = open(os.devnull, "w")  # noqa: SIM115  the parent gives the warnings
-        serve(work, pipe, parent, memory)
+        serve(work, pipe)
 
-    return start_fork(run)
+    return fork_helper(run, memory)
 
 
-def serve(
-    work: Callable[[Any], object], pipe: Connection, parent: int, memory: int | None = None
-) -> NoReturn:
-    """Runs the loop of a worker.
-
-    A thread ends the worker if it grows by more than `memory` bytes, or if its parent is gone: a
-    parent that is killed cannot stop its workers.
-    """
-    limit = memory_limit(memory)
-
-    def watch() -> None:
-        while os.getppid() == parent and (limit is None or memory_in_use() <= limit):
-            time.sleep(POLL_SECONDS)
-        os._exit(1)
-
-    start_thread(watch)
+def serve(work: Callable[[Any], object], pipe: Connection) -> NoReturn:
+    """Runs the loop of a worker."""
     pipe.send(None)
     while True:
         item = pipe.recv()

@@ -33,9 +33,9 @@ from spectrace.core.checking.scheduler import (
     SearchAbandoned,
     Share,
     Stopwatch,
-    heeding_interrupts,
 )
 from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.signals import heeding_interrupts
 
 NEAR_END_SECONDS = 30.0  # a search that may take less in all is left alone
 SAFETY_SECONDS = 60.0  # a search for safety alone is not disturbed until it may be endless

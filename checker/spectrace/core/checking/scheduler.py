@@ -21,7 +21,7 @@ import threading
 import time
 from collections import deque
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack, contextmanager, nullcontext
+from contextlib import ExitStack, contextmanager
 from enum import StrEnum
 from math import inf
 from typing import Any, NamedTuple, Self
@@ -32,7 +32,7 @@ from spectrace.core.base.limits import MEMORY_LEFT, PROGRAM_BYTES, THREADS_LEFT,
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.cores import count_cores
 from spectrace.core.system.memory import available_memory, memory_in_use
-from spectrace.core.system.signals import SIGINT, default_int_handler, getsignal, handle_signal
+from spectrace.core.system.signals import heeding_interrupts
 
 
 class Method(StrEnum):
@@ -291,11 +291,3 @@ def stop_children(children: Sequence[Account]) -> None:
         child.done.set()
     for child in children:
         child.join()
-
-
-@contextmanager
-def heeding_interrupts() -> Iterator[None]:
-    """Lets Ctrl-C end a block within a search, whose own handler would only note it."""
-    is_heeded = callable(getsignal(SIGINT))
-    with handle_signal(SIGINT, default_int_handler) if is_heeded else nullcontext():
-        yield

@@ -209,7 +209,7 @@ def _cancel_at_close(connection: Connection) -> Iterator[None]:
             kill_own_tree()
 
     try:
-        start_thread(wait)
+        start_thread(wait, is_joined=False)
         yield
     finally:
         if not decision.acquire(blocking=False):

@@ -79,6 +79,13 @@ def is_alive(pid: int) -> bool:
     return True
 
 
+def is_suspended(child: int) -> bool:
+    """Has a signal such as SIGSTOP stopped this child? Windows has none."""
+    with suppress(OSError, AttributeError):  # it has ended, or there is no `waitid`
+        return os.waitid(os.P_PID, child, os.WSTOPPED | os.WNOHANG | os.WNOWAIT) is not None
+    return False
+
+
 def replace_process(command: list[str], environment: Mapping[str, str]) -> NoReturn:
     """Replaces this process by a command, on POSIX only. Raises OSError."""
     signal.signal(

@@ -13,12 +13,13 @@ import signal
 import sys
 import threading
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import ExitStack, contextmanager, nullcontext, suppress
+from functools import partial
 from signal import SIGINT as SIGINT
 from signal import SIGTERM as SIGTERM
 from signal import default_int_handler as default_int_handler
 from signal import getsignal as getsignal
-from time import sleep
+from time import process_time, sleep
 from types import FrameType
 
 from spectrace.core.system.clocks import perf_counter
@@ -29,13 +30,11 @@ if sys.platform == "win32":
     ALARM = signal.SIGFPE
     CPU_ALARM = WAKE_UP = signal.SIGABRT
     HANG_UP = signal.SIGBREAK
-    INTERRUPTED_CODE = 0xC000013A
 else:
     ALARM = signal.SIGALRM
     CPU_ALARM = signal.SIGVTALRM
     WAKE_UP = signal.SIGURG  # it is ignored by default, so a late one is harmless
     HANG_UP = signal.SIGHUP
-    INTERRUPTED_CODE = -SIGINT  # of a child that Ctrl-C has ended
 
 ECHO_TIME = 0.25  # seconds in which a further signal repeats the first
 
@@ -62,6 +61,50 @@ def handle_signal(number: int, handler: Callable[..., object]) -> Iterator[None]
         yield
     finally:
         signal.signal(number, before or signal.SIG_DFL)  # None: it was not set from Python
+
+
+@contextmanager
+def heeding_interrupts() -> Iterator[None]:
+    """Lets Ctrl-C end a block within a search, whose own handler would only note it.
+
+    A handler of the calling program stays, as it would otherwise miss the signal.
+    """
+    is_own = _is_own(getsignal(SIGINT))
+    with handle_signal(SIGINT, default_int_handler) if is_own else nullcontext():
+        yield
+
+
+def _is_own(handler: object) -> bool:
+    return str(getattr(handler, "__module__", "")).startswith("spectrace.")
+
+
+@contextmanager
+def holding_termination() -> Iterator[Callable[[], object]]:
+    """Delays Ctrl-C and SIGTERM on POSIX. A fork, which never leaves the block, calls the value."""
+    before = signal.pthread_sigmask(signal.SIG_BLOCK, ())
+    release = partial(signal.pthread_sigmask, signal.SIG_SETMASK, before)
+    try:
+        signal.pthread_sigmask(signal.SIG_BLOCK, {SIGINT, SIGTERM})
+        yield release
+    finally:
+        release()
+
+
+def leave_parent_signals() -> None:
+    """Lets Ctrl-C and SIGTERM kill a fork, and keeps its signals from reaching its parent.
+
+    With the inherited handlers, the fork would answer with an interrupted result.
+    """
+    signal.set_wakeup_fd(-1)
+    for number in (SIGINT, SIGTERM):
+        if callable(getsignal(number)):
+            restore_default(number)
+
+
+def keep_exit_codes() -> None:
+    """Undoes an inherited choice to ignore SIGCHLD, by which children have no exit codes."""
+    if sys.platform != "win32":  # pragma: no branch (Windows)
+        restore_default(signal.SIGCHLD)
 
 
 @contextmanager
@@ -159,11 +202,24 @@ def release_interrupts() -> None:
 
 
 @contextmanager
-def reporting_signals(pipe: int) -> Iterator[None]:
-    """Writes the number of each signal to a pipe at once, even while the main thread is in C."""
-    before = signal.set_wakeup_fd(pipe, warn_on_full_buffer=False)
+def reporting_signals(reader: int, writer: int) -> Iterator[Callable[[], bytes]]:
+    """Writes the number of each signal to a pipe at once, even while the main thread is in C.
+
+    Yields the function that reads them. It passes them on to the pipe that had this role before,
+    by which an event loop learns of its signals. So the pipe must be read to its end.
+    """
+
+    def read() -> bytes:
+        numbers = os.read(reader, 64)
+        # On Windows it can be a socket, but no event loop has handlers there.
+        if sys.platform != "win32":  # pragma: no branch (Windows)
+            with suppress(OSError):  # there is none, or it is full
+                os.write(before, numbers.replace(b"\0", b""))
+        return numbers
+
+    before = signal.set_wakeup_fd(writer, warn_on_full_buffer=False)
     try:
-        yield
+        yield read
     finally:
         signal.set_wakeup_fd(before)
 
@@ -184,28 +240,32 @@ def set_timer(alarm: int, delay: float, interval: float = 0.0) -> None:
     if sys.platform == "win32":
         windows.set_timer(alarm, delay, interval)
     else:
-        timer = signal.ITIMER_REAL if alarm == ALARM else signal.ITIMER_VIRTUAL
-        signal.setitimer(timer, delay, interval)
+        signal.setitimer(_choose_timer(alarm), delay, interval)
+
+
+def _choose_timer(alarm: int) -> int:
+    return signal.ITIMER_REAL if alarm == ALARM else signal.ITIMER_VIRTUAL
 
 
 @contextmanager
-def borrowing_alarm(handler: Callable[..., object]) -> Iterator[None]:
-    """Handles ALARM in the block, and then restores the timer of the calling program."""
-    started = perf_counter()
-    is_foreign = sys.platform != "win32" and getsignal(ALARM) is not handler
-    delay, interval = signal.getitimer(signal.ITIMER_REAL) if is_foreign else (0.0, 0.0)
+def borrowing_alarm(handler: Callable[..., object], alarm: int = ALARM) -> Iterator[None]:
+    """Handles an alarm in the block, and then restores the timer of the calling program."""
+    clock = perf_counter if alarm == ALARM else process_time
+    started = clock()
+    is_foreign = sys.platform != "win32" and getsignal(alarm) is not handler
+    delay, interval = signal.getitimer(_choose_timer(alarm)) if is_foreign else (0.0, 0.0)
     try:
-        with handle_signal(ALARM, handler):
+        with handle_signal(alarm, handler):
             yield
     finally:
         if delay:
-            set_timer(ALARM, max(delay - (perf_counter() - started), 0.001), interval)
+            set_timer(alarm, max(delay - (clock() - started), 0.001), interval)
 
 
 @contextmanager
 def ticking(handler: Callable[..., object], seconds: float) -> Iterator[None]:
     """Calls a handler at intervals of CPU time within the block. Only for the main thread."""
-    with handle_signal(CPU_ALARM, handler):
+    with borrowing_alarm(handler, CPU_ALARM):
         try:
             set_timer(CPU_ALARM, seconds, seconds)
             yield
@@ -218,12 +278,15 @@ def end_on_signal() -> Iterator[None]:
     """Makes Ctrl-C, SIGTERM and SIGHUP end only this block, not the process.
 
     Signals in quick succession count as one: `timeout` sends its signal to the process, and again
-    to its group.
+    to its group. The calling program's own handler for SIGTERM or SIGHUP is called too.
     """
     has_ended = False
+    before = {number: getsignal(number) for number in (SIGTERM, HANG_UP)}
 
-    def end(*_: object) -> None:
+    def end(number: signal.Signals, frame: FrameType | None) -> None:
         nonlocal has_ended
+        if callable(handler := before.get(number)) and not _is_own(handler):
+            handler(number, frame)
         if not has_ended:
             has_ended = True
             raise KeyboardInterrupt

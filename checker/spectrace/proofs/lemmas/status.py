@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from threading import Event, Lock
+from threading import Event, Lock, Thread
 
 from spectrace.core.interface.runtime import Progress, perf_counter, start_thread
 
@@ -23,13 +23,13 @@ class Status:
         self._started = self._reported = perf_counter()
         self.activity = "trying the proof without further lemmas"
         self._lock = Lock()
-        self._errors: list[BaseException] = []
+        self._thread: Thread | None = None
 
     def update(self, activity: str) -> None:
         """Raises whatever the callback has raised, which is how a program cancels the search."""
         self.activity = activity
-        if self._errors:
-            raise self._errors.pop()
+        if self._thread:
+            self._thread.join(0)
         self._report_if_due()
 
     def announce(self, note: str) -> None:
@@ -39,7 +39,7 @@ class Status:
     @contextmanager
     def repeating(self) -> Iterator[Status]:
         finished = Event()
-        thread = start_thread(self._repeat, finished)
+        thread = self._thread = start_thread(self._repeat, finished)
         try:
             yield self
         finally:
@@ -47,11 +47,8 @@ class Status:
             thread.join()
 
     def _repeat(self, finished: Event) -> None:
-        try:
-            while not finished.wait(POLL_SECONDS):
-                self._report_if_due()
-        except BaseException as error:
-            self._errors.append(error)
+        while not finished.wait(POLL_SECONDS):
+            self._report_if_due()
 
     def _report_if_due(self) -> None:
         with self._lock:

@@ -37,7 +37,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from functools import partial
-from threading import Timer
+from threading import Event
 
 from spectrace.core.interface.errors import (
     STOPS,
@@ -58,6 +58,7 @@ from spectrace.core.interface.runtime import (
     enforce_deadline,
     perf_counter,
     seconds_left,
+    start_thread,
 )
 from spectrace.core.interface.search import Result, Trace, Verdict
 from spectrace.core.interface.spec import InitialOverflowError, Instance, NoInitialValue, bind
@@ -805,12 +806,12 @@ def _may_overflow(result: TlaProof) -> bool:
 @contextmanager
 def _announcing_delay(request: Request) -> Iterator[None]:
     note = Progress(0, 0, 0, 0, QUIET_SECONDS, 0, note="translating the module for the solver")
-    timer = Timer(QUIET_SECONDS, request.progress or (lambda _: None), [note])
-    timer.start()
+    finished, report = Event(), request.progress or (lambda _: None)
+    timer = start_thread(lambda: finished.wait(QUIET_SECONDS) or report(note))
     try:
         yield
     finally:
-        timer.cancel()
+        finished.set()
         timer.join()
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 
+from spectrace.core.base.children import start_side_task
 from spectrace.core.base.errors import AuditError
-from spectrace.core.base.side_task import start_side_task
 from spectrace.core.engines.native.searching.memory import is_paging
 from spectrace.core.engines.native.searching.search import MemorySearch
 from spectrace.core.engines.native.tla.run import TlaExploration
@@ -31,7 +31,7 @@ def prepare_fork(exploration: TlaExploration) -> bool:
 
 def start_beside[R](
     exploration: TlaExploration, task: Callable[[], R]
-) -> AbstractContextManager[Callable[[], R | None]]:
+) -> AbstractContextManager[Callable[[float | None], R | None]]:
     """Like `start_side_task`, for a task that reads the states. Call `prepare_fork` first."""
 
     def run() -> R:
@@ -59,7 +59,7 @@ def share_work[R](
             return error
 
     def finish() -> R:
-        answer = wait()
+        answer = wait(exploration.end)
         if isinstance(answer, AuditError):
             raise answer
         return audit() if answer is None else answer

@@ -117,8 +117,8 @@ def start_vacuity_check(
         return (conclusion.untaken, conclusion.result.omissions) if is_clean else None
 
     @phase("vacuity")
-    def finish(wait: Callable[[], Any]) -> None:
-        if conclusion.holds and (found := wait()):
+    def finish(wait: Callable[[float | None], Any]) -> None:
+        if conclusion.holds and (found := wait(exploration.end)):
             conclusion.untaken, omissions = found
             conclusion.result.omit(*omissions)
         else:

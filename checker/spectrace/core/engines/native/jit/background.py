@@ -27,14 +27,17 @@ first too, later ones do not try before they have run twice as long.
 from __future__ import annotations
 
 from contextlib import suppress
+from typing import TYPE_CHECKING
 
 from spectrace.core.base import cache
-from spectrace.core.base.deadline import suspend_limits
-from spectrace.core.engines.native.jit.child_process import Compilation
+from spectrace.core.engines.native.jit.child_process import start_compilation
 from spectrace.core.engines.native.jit.compiled import BREAK_EVEN, MachineCode, estimate_seconds
 from spectrace.core.engines.native.jit.machine import Effort
 from spectrace.core.engines.native.jit.objects import build_module, make_key, store_module
 from spectrace.core.system.clocks import perf_counter
+
+if TYPE_CHECKING:
+    from spectrace.core.base.children import PythonTask
 
 START_SECONDS = 0.1  # to start a subprocess
 IN_PLACE_SECONDS = 0.02  # so short a build gets full effort at once, and no subprocess
@@ -59,7 +62,7 @@ class BackgroundOptimiser:
         self.code = code
         self.threads = threads
         self._lines = self._count_lines()
-        self._running: dict[int, Compilation] = {}  # by the index of the module
+        self._running: dict[int, PythonTask] = {}  # by the index of the module
         self._reported = list(code.efforts)  # as of the last call of `poll`
         self._spent = 0.0  # the seconds of search, as of the last call of `poll`
         self._has_failed = False  # a subprocess gave no code, so no more steps are planned
@@ -107,7 +110,7 @@ class BackgroundOptimiser:
         is_late = False  # the search has ended before a build
         for module, job in self._running.items():
             if code := job.close():
-                cache.write(make_key(self.code.modules[module], job.effort), code)
+                cache.write(make_key(self.code.modules[module], self._steps[module]), code)
             else:
                 is_late = True
         self._running = {}
@@ -218,8 +221,8 @@ class BackgroundOptimiser:
             self._note = note
         for module, effort in self._steps.items():
             if self._needs_subprocess(module):
-                with suppress(OSError), suspend_limits():
-                    self._running[module] = Compilation(self.code.ir[module], effort)
+                with suppress(OSError):
+                    self._running[module] = start_compilation(self.code.ir[module], effort)
             if module not in self._running:  # also if no subprocess could be started
                 self._compile_in_place(module)
         if not self._running:
@@ -228,9 +231,9 @@ class BackgroundOptimiser:
                 self._note = note
 
     def _collect(self, module: int) -> None:
-        job = self._running.pop(module)
-        if code := job.close():
-            self.code.install(module, store_module(self.code.modules[module], job.effort, code))
+        if code := self._running.pop(module).close():
+            loaded = store_module(self.code.modules[module], self._steps[module], code)
+            self.code.install(module, loaded)
         else:  # killed, perhaps for want of memory
             self._has_failed = True
 

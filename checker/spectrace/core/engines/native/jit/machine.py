@@ -126,7 +126,9 @@ def create_empty_engine() -> Any:
 
 
 def add_object_code(engine: Any, code: bytes) -> None:
-    engine.add_object_file(llvm.ObjectFileRef.from_data(code))
+    if not (file := llvm.ObjectFileRef.from_data(code)):  # LLVM would crash on it
+        raise RuntimeError("the object code is damaged")
+    engine.add_object_file(file)
 
 
 def finish_linking(engine: Any) -> None:

@@ -13,11 +13,12 @@ from __future__ import annotations
 import threading
 from collections import deque
 from collections.abc import Callable, Iterable
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from functools import partial
 from queue import SimpleQueue
 from typing import Any
 
+from spectrace.core.base.exits import Error
 from spectrace.core.base.threads import start_thread, wait_for_item
 from spectrace.core.engines.native.searching.memory import is_paging
 
@@ -53,7 +54,8 @@ def work_ahead[T](work: Callable[[T], bool], items: Iterable[T], threads: int) -
     """Lets helpers work on the items in order, until `work` returns False for one, or raises.
 
     After False, the work on later items is given up. Nothing is done unless there are several
-    threads and items. It raises only what a delegated call raises, once all helpers have ended.
+    threads and items. Once all helpers have ended, it raises what a delegated call or `work` has
+    raised, unless `work` has only reached a limit.
     """
     if threads < 2 or len(pending := deque(enumerate(items))) < 2:
         return
@@ -72,9 +74,13 @@ def work_ahead[T](work: Callable[[T], bool], items: Iterable[T], threads: int) -
 
         try:
             _helper.ask = ask
-            with suppress(Exception):  # the caller meets it again, if it gets that far
+            # The caller meets a limit again, if it gets that far.
+            with suppress(_Dismissed, Error, MemoryError):
                 while not stops:
-                    number, item = pending.popleft()
+                    try:
+                        number, item = pending.popleft()
+                    except IndexError:
+                        return
                     if not work(item):
                         stops.append(number)
         finally:
@@ -93,5 +99,6 @@ def work_ahead[T](work: Callable[[T], bool], items: Iterable[T], threads: int) -
         pending.clear()
         for mailbox in mailboxes:
             mailbox.put(_DISMISSED)
-        for helper in helpers:
-            helper.join()
+        with ExitStack() as joining:  # all of them, even if one raises
+            for helper in helpers:
+                joining.callback(helper.join)

@@ -11,7 +11,9 @@ import ctypes
 import math
 import os
 import threading
+from collections.abc import Callable
 from contextlib import ExitStack
+from functools import partial
 from typing import Self
 
 from spectrace.core.base.threads import start_thread
@@ -56,8 +58,7 @@ class HaltFlag:
         self._set(0)
         self.handled = self.signalled = False
         self._read, self._write = make_pipe()
-        self._listen()
-        self._watcher = start_thread(self._watch)
+        self._watcher = start_thread(self._watch, self._listen())
         self._open_blocks = 1
         return self
 
@@ -81,15 +82,16 @@ class HaltFlag:
         """Was there an interrupt? Other threads may see one before the main thread does."""
         return self.handled or self.signalled
 
-    def _listen(self) -> None:
+    def _listen(self) -> Callable[[], bytes]:
         """Makes Ctrl-C set a flag instead of raising in the middle of an update.
 
         The signal also writes a byte to a pipe, which wakes the watching thread while this one
-        runs machine code.
+        runs machine code. Returns the function that reads that pipe.
         """
-        if raises_at_interrupt():
-            self._listening.enter_context(handle_signal(SIGINT, self._handle))
-            self._listening.enter_context(reporting_signals(self._write))
+        if not raises_at_interrupt():
+            return partial(os.read, self._read, 64)
+        self._listening.enter_context(handle_signal(SIGINT, self._handle))
+        return self._listening.enter_context(reporting_signals(self._read, self._write))
 
     def _handle(self, *_: object) -> None:
         if self.handled:  # pressed twice
@@ -97,11 +99,11 @@ class HaltFlag:
         self.handled = True
         self._set(1)  # in case the watching thread was not ready yet
 
-    def _watch(self) -> None:
+    def _watch(self, read: Callable[[], bytes]) -> None:
         while True:
             end = math.inf if self._end is None else self._end
             seconds = min(max(0.0, end - perf_counter()), MAX_WAIT_SECONDS)
-            signals = os.read(self._read, 64) if wait_for_pipes([self._read], seconds) else b""
+            signals = read() if wait_for_pipes([self._read], seconds) else b""
             if b"\0" in signals:
                 return
             if has_interrupt(signals) or perf_counter() >= end:

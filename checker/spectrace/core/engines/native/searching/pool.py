@@ -117,7 +117,7 @@ class Team:
         """Describes the next work. It starts threads as far as they are wanted and allowed."""
         with suppress(RuntimeError):  # the system allows no more
             while self._size < min(threads, self._capacity):
-                start_thread(self._serve, self._size)
+                start_thread(self._serve, self._size, is_joined=False)
                 self._size += 1
         self.tasks = np.zeros((len(calls), d.TASK_WORDS), np.int64)
         for task, arguments in zip(self.tasks, map(to_words, calls), strict=True):

@@ -43,7 +43,7 @@ import llvmlite.binding as llvm
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.core.base.side_task import map_halves
+from spectrace.core.base.children import map_halves
 from spectrace.core.base.threads import start_thread
 from spectrace.core.engines.native.jit.machine import (
     Effort,
@@ -198,9 +198,14 @@ class Linker:
         Some unit must have twice the runs that `optimise` asks for, since it pays to wait until
         several units come together.
         """
-        if self._optimising and self._optimising.is_alive():
+        return not self._is_optimising() and bool(self._list_busy(records, 2 * busy_runs))
+
+    def _is_optimising(self) -> bool:
+        """Is the thread in the background at work? Raises the exception that has ended it."""
+        if self._optimising and not self._optimising.is_alive():
+            self._optimising.join()
             return False
-        return bool(self._list_busy(records, 2 * busy_runs))
+        return self._optimising is not None
 
     def _list_busy(self, records: NDArray[np.int64], busy_runs: int) -> list[Unit]:
         """Returns the units that have earned their next level, or whose flat code must be replaced.
@@ -323,7 +328,8 @@ class Linker:
 
         only_subprocess: leave the thread alone unless it has work for a subprocess.
         """
-        if self._optimising and (self._has_slow_module or not only_subprocess):
+        if self._is_optimising() and (self._has_slow_module or not only_subprocess):
+            assert self._optimising
             self._stopping.set()
             self._optimising.join()
             self._stopping.clear()
@@ -351,16 +357,17 @@ class Linker:
 
     def _compile_apart(self, module: _Module) -> bytes | None:
         """Compiles in a subprocess, which `stop` can end. Returns None if that gives no code."""
-        from spectrace.core.engines.native.jit.child_process import Compilation
+        from spectrace.core.engines.native.jit.child_process import start_compilation
 
         functions = list(module.functions.values())
         try:
-            job = Compilation(module.write(functions), module.effort)
+            job = start_compilation(module.write(functions), module.effort)
         except OSError:  # no process can be started
             return module.compile(functions)
         while not (job.has_ended or self._stopping.wait(POLL_SECONDS)):
             pass
-        return job.close()
+        code: bytes | None = job.close()
+        return code
 
     def _write_general(self, module: _Module, unit: Unit) -> Emitter:
         """Adds a unit's general code to a module, sets its `loop_depth`, and returns the
