@@ -1,8 +1,14 @@
 """Imports on first use behave like ordinary ones."""
 
+import os
+import subprocess
+import sys
+
 import pytest
 
+import spectrace
 from spectrace.core.base.lazy import import_on_use
+from spectrace.core.base.python_process import python_command
 
 
 def make_getter(folder, imports):
@@ -30,3 +36,27 @@ def test_an_error_of_the_imported_module_is_shown(tmp_path, monkeypatch):
         get("name")
     with pytest.raises(ImportError, match="has no attribute 'flor'"):
         get("flor")
+
+
+def test_only_our_own_modules_are_exempt_from_lazy_imports(monkeypatch):
+    filters = [lambda importer, *_: importer != "eager"]
+    monkeypatch.setattr(sys, "get_lazy_imports", lambda: "all", raising=False)
+    monkeypatch.setattr(sys, "get_lazy_imports_filter", filters.pop, raising=False)
+    monkeypatch.setattr(sys, "set_lazy_imports_filter", filters.append, raising=False)
+    spectrace._keep_imports_eager()
+    importers = "spectrace", "spectrace_impl.records", "eager", "spectrace_plugin", None
+    assert [filters[0](x, "os", None) for x in importers] == [False, False, False, True, True]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("start", ["lazy", "eager"])
+def test_commands_work_if_all_imports_are_lazy(start):
+    program = """
+import spectrace
+spectrace.__version__
+getattr(sys, "set_lazy_imports", str)("all")  # Python 3.14 lacks it
+print(spectrace.check("die_hard").verdict, spectrace.prove("two_phase_commit", jobs=1).exit)
+"""
+    mode = {"PYTHON_LAZY_IMPORTS": "all" if start == "lazy" else "normal"}
+    output = subprocess.check_output(python_command(program), env=os.environ | mode, text=True)
+    assert output == "holds 0\n"
