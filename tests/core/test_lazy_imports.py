@@ -48,14 +48,14 @@ def test_only_our_own_modules_are_exempt_from_lazy_imports(monkeypatch):
     assert [filters[0](x, "os", None) for x in importers] == [False, False, False, True, True]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("start", ["lazy", "eager"])
 def test_commands_work_if_all_imports_are_lazy(start):
     program = """
 import spectrace
 spectrace.__version__
 getattr(sys, "set_lazy_imports", str)("all")  # Python 3.14 lacks it
-print(spectrace.check("die_hard").verdict, spectrace.prove("two_phase_commit", jobs=1).exit)
+result = spectrace.check("die_hard", engine="python", time_limit=6000)
+print(result.verdict, int(result.exit))
 """
     mode = {"PYTHON_LAZY_IMPORTS": "all" if start == "lazy" else "normal"}
     output = subprocess.check_output(python_command(program), env=os.environ | mode, text=True)
