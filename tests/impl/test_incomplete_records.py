@@ -287,3 +287,17 @@ def test_a_receipt_on_another_connection_names_both_connections(tmp_path):
     record.write_text("".join(json.dumps(line) + "\n" for line in lines))
     text = str(spectrace.validate(spec, record))
     assert "on connection 0, but is received as" in text and "on connection 1" in text
+
+
+def test_a_property_that_needs_the_missing_part_says_so(tmp_path):
+    spec = write_spec(tmp_path)
+    spec.write_text(spec.read_text() + "invariant Sent: forall m in sent(Level). m.n > 0\n")
+    record = tmp_path / "run.ndjson"
+    spectrace.run(spec, explore=0, duration=0.01, seed=0, record=record)
+    header = json.loads(record.read_text().splitlines()[0]) | {"part": True}
+    resume = {"n": 2, "at": 0, "event": "resume", "clock": {}, "sent": [1, 0]}
+    lines = header, resume | {"node": "Pump", "state": {"level": 0}}
+    record.write_text("".join(json.dumps(line) + "\n" for line in lines))
+    result = spectrace.validate(spec, record)
+    reasons = {x.subject: x.reason for x in result.not_checked}
+    assert (result.exit, reasons["Sent"]) == (20, "the record lacks a part of the run")
