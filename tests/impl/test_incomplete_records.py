@@ -291,7 +291,7 @@ def test_a_receipt_on_another_connection_names_both_connections(tmp_path):
 
 def test_a_property_that_needs_the_missing_part_says_so(tmp_path):
     spec = write_spec(tmp_path)
-    spec.write_text(spec.read_text() + "invariant Sent: forall m in sent(Level). m.n > 0\n")
+    spec.write_text(spec.read_text() + "invariant Sent: not sent Level(0)\n")
     record = tmp_path / "run.ndjson"
     spectrace.run(spec, explore=0, duration=0.01, seed=0, record=record)
     header = json.loads(record.read_text().splitlines()[0]) | {"part": True}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import signal
 import threading
 from contextlib import nullcontext
 from pathlib import Path
@@ -28,6 +29,7 @@ from spectrace.core.engines.native.searching.parallel import Rounds
 from spectrace.core.engines.native.searching.search import MemorySearch
 from spectrace.core.engines.native.tla import graph, linker, machine
 from spectrace.core.system import IS_LINUX
+from spectrace.core.system.signals import terminating_as_interrupt
 
 pytestmark = pytest.mark.verdict
 needs_forks = pytest.mark.skipif(not IS_LINUX, reason="only Linux forks")
@@ -268,3 +270,32 @@ def test_long_code_is_optimised_in_a_subprocess(process, monkeypatch):
         with compiled.borrow() as context:
             rows = exploration.expand_row(exploration.search.row(0), context)
         assert len(rows) == 3 and exploration.search.contains(rows).all()
+
+
+def test_an_exception_of_the_optimiser_reaches_the_search(monkeypatch):
+    monkeypatch.setattr(machine, "count_cores", lambda: 2)
+    tuning = machine.Tuning(busy_runs=1)
+    with explore(module_text(LAMPS), CONFIG, tuning, threads=2) as (exploration, _):
+        compiled = exploration.machine
+        monkeypatch.setattr(linker, "start_thread", Mock(return_value=(thread := Mock())))
+        compiled.optimise()
+        thread.configure_mock(is_alive=bool, join=Mock(side_effect=[ZeroDivisionError, None]))
+        with pytest.raises(ZeroDivisionError):
+            compiled.optimise()
+
+
+@needs_forks
+@pytest.mark.slow
+@pytest.mark.parametrize("number", ["SIGTERM", "SIGSTOP"])
+def test_the_parent_audits_if_its_fork_gets_a_signal(number, tmp_path, monkeypatch):
+    parent, audit = os.getpid(), native.audit_model
+
+    def audit_after_signal(*arguments):
+        if os.getpid() != parent:
+            signal.raise_signal(getattr(signal, number))
+        return audit(*arguments)
+
+    monkeypatch.setattr(native, "audit_model", audit_after_signal)
+    with lowered(FORKED_AUDIT), terminating_as_interrupt():
+        result = check(tmp_path, "PROPERTY Blink", threads=2)
+    assert (result.verdict, result.exit, bool(result.audit)) == ("holds", 0, True)
