@@ -22,6 +22,8 @@ from spectrace.core.engines.native.jit.machine import Effort, compile_with, crea
 from spectrace.core.engines.native.liveness.helpers import work_ahead
 from spectrace.core.engines.native.searching.halt import HaltFlag
 from spectrace.core.system import IS_LINUX, signals
+from spectrace.core.system.forks import wait_for_fork
+from spectrace.core.system.processes import is_suspended
 from spectrace.core.system.signals import handle_signal
 
 pytestmark = [
@@ -51,11 +53,30 @@ def test_a_signal_to_a_fork_does_not_reach_its_parent(number, monkeypatch):
 
 
 def test_a_fork_ignores_what_its_parent_ignores():
+    def task():
+        signal.raise_signal(signal.SIGINT)
+        return os.getpid(), bytes(200_000)  # more than a pipe holds
+
     with (
         handle_signal(signal.SIGINT, signal.SIG_IGN),
-        start_side_task(lambda: signal.raise_signal(signal.SIGINT) or bytes(200_000)) as wait,
+        handle_signal(signal.SIGTERM, Mock()),
+        start_side_task(task) as wait,
     ):
-        assert wait(None) == bytes(200_000)
+        pid, data = wait(None)
+        assert os.waitid(os.P_PID, pid, os.WEXITED | os.WNOWAIT).si_code == os.CLD_EXITED
+    assert data == bytes(200_000) and not is_suspended(pid)
+
+
+def test_a_fork_ends_when_it_has_grown_too_much(monkeypatch):
+    monkeypatch.setattr(children, "POLL_SECONDS", 0.001)
+    monkeypatch.setattr(children, "memory_in_use", Mock(side_effect=[0, 1 << 60]))
+    monkeypatch.setattr(children, "memory_limit", lambda memory: memory)
+    assert wait_for_fork(children.fork_helper(threading.Event().wait, memory=1)) == 1
+
+
+def test_the_item_of_a_worker_that_exits_by_itself_is_not_repeated():
+    [(_, result)] = workers.run_in_workers(os._exit, [3], 1, retries=True)
+    assert (result.death, result.is_lost) == ("exit code 3", False)
 
 
 def test_the_parent_takes_over_from_a_fork_that_hangs(monkeypatch):

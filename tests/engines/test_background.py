@@ -1,6 +1,7 @@
 """Optimisation in subprocesses, beside a search."""
 
 import time
+from unittest.mock import Mock
 
 import pytest
 from agreement import instance_of, numbers
@@ -186,3 +187,18 @@ def test_a_container_has_only_the_cores_of_its_quota(group, quota, expected, tmp
     monkeypatch.setattr(cores, "OWN_CGROUPS", tmp_path / "own")
     monkeypatch.setattr("os.sched_getaffinity", lambda _: range(8), raising=False)
     assert cores.count_cores() == expected
+
+
+@pytest.mark.usefixtures("light_code")
+@pytest.mark.parametrize("is_installed", [True, False])
+def test_the_answer_of_a_subprocess_is_cached(is_installed, explore_again, monkeypatch):
+    def start(ir: str, _: Effort) -> Mock:
+        return Mock(has_ended=True, close=lambda: compile_with(ir, Effort.NONE))
+
+    monkeypatch.setattr(background, "start_compilation", start)
+    optimiser = BackgroundOptimiser(explore_again().compiled)
+    assert not optimiser.poll(LONG, LONG)
+    if is_installed:
+        assert optimiser.poll(LONG, LONG)
+    optimiser.close()
+    assert explore_again().compiled.efforts == [Effort.FULL]

@@ -476,6 +476,18 @@ def test_progress_is_repeated_while_the_solver_is_busy(monkeypatch):
         assert "trying the proof" in news.get().note
 
 
+def test_an_exception_of_repeated_progress_is_raised(monkeypatch):
+    monkeypatch.setattr(status, "REPORT_SECONDS", 0)
+    monkeypatch.setattr(status, "POLL_SECONDS", 0)
+    news = Queue()
+    repeated = status.Status(lambda progress: news.put(progress) or 1 / 0)
+    with pytest.raises(ZeroDivisionError), repeated.repeating():
+        news.get()
+    monkeypatch.setattr(status, "REPORT_SECONDS", float("inf"))
+    repeated.update("it is raised only once")
+    status.Status().update("it needs no thread")
+
+
 @pytest.mark.slow(drafts=True)
 def test_ctrl_c_stores_the_lemmas_of_a_finished_claim(tmp_path, monkeypatch):
     def interrupt(progress):

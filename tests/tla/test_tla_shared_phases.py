@@ -299,3 +299,12 @@ def test_the_parent_audits_if_its_fork_gets_a_signal(number, tmp_path, monkeypat
     with lowered(FORKED_AUDIT), terminating_as_interrupt():
         result = check(tmp_path, "PROPERTY Blink", threads=2)
     assert (result.verdict, result.exit, bool(result.audit)) == ("holds", 0, True)
+
+
+@needs_forks
+def test_the_parent_lists_the_unused_parts_if_its_fork_is_lost(tmp_path, monkeypatch):
+    monkeypatch.setattr(forking, "start_side_task", lambda _: nullcontext(lambda _: None))
+    monkeypatch.setattr(vacuity, "has_idle_core", lambda: True)
+    with lowered(FORKED_AUDIT):
+        result = check(tmp_path, "INVARIANT Vacuous", threads=1)
+    assert (result.verdict, [x.subject for x in result.not_checked]) == ("holds", ["Vacuous"])

@@ -190,14 +190,15 @@ def validate_record(
     if not result.rejected:
         # PARTIAL is the reason and the remedy for a record that does not begin with the run.
         why_not = UNSEEN_LOSSES if connections and not result.is_partial else PARTIAL
-        gaps = dict.fromkeys(replay.unknown, why_not[0])
+        gaps = {}
         is_in_gap = len(replay.follower.started) < len(replay.nodes)
         if (replay.unchecked_steps or is_in_gap) and not pieces.absent:
             count = (
                 format_count(replay.unchecked_steps, "step") if replay.unchecked_steps else "a gap"
             )
             reason = f"it was not evaluated in {count}, where a node's state is unknown"
-            gaps |= {x.name: reason for x in replay.instance.properties}
+            gaps = {x.name: reason for x in replay.instance.properties}
+        gaps |= dict.fromkeys(replay.unknown, why_not[0])  # `replay.instance` lacks these
         result.not_checked = list_unchecked_properties(
             replay.instance, replay.follower, *why_not, gaps
         )

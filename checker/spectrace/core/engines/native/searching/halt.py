@@ -58,7 +58,9 @@ class HaltFlag:
         self._set(0)
         self.handled = self.signalled = False
         self._read, self._write = make_pipe()
-        self._watcher = start_thread(self._watch, self._listen())
+        self._read_signals: Callable[[], bytes] = partial(os.read, self._read, 64)
+        self._listen()
+        self._watcher = start_thread(self._watch)
         self._open_blocks = 1
         return self
 
@@ -82,16 +84,16 @@ class HaltFlag:
         """Was there an interrupt? Other threads may see one before the main thread does."""
         return self.handled or self.signalled
 
-    def _listen(self) -> Callable[[], bytes]:
+    def _listen(self) -> None:
         """Makes Ctrl-C set a flag instead of raising in the middle of an update.
 
         The signal also writes a byte to a pipe, which wakes the watching thread while this one
-        runs machine code. Returns the function that reads that pipe.
+        runs machine code.
         """
-        if not raises_at_interrupt():
-            return partial(os.read, self._read, 64)
-        self._listening.enter_context(handle_signal(SIGINT, self._handle))
-        return self._listening.enter_context(reporting_signals(self._read, self._write))
+        if raises_at_interrupt():
+            self._listening.enter_context(handle_signal(SIGINT, self._handle))
+            reporting = reporting_signals(self._read, self._write)
+            self._read_signals = self._listening.enter_context(reporting)
 
     def _handle(self, *_: object) -> None:
         if self.handled:  # pressed twice
@@ -99,11 +101,11 @@ class HaltFlag:
         self.handled = True
         self._set(1)  # in case the watching thread was not ready yet
 
-    def _watch(self, read: Callable[[], bytes]) -> None:
+    def _watch(self) -> None:
         while True:
             end = math.inf if self._end is None else self._end
             seconds = min(max(0.0, end - perf_counter()), MAX_WAIT_SECONDS)
-            signals = read() if wait_for_pipes([self._read], seconds) else b""
+            signals = self._read_signals() if wait_for_pipes([self._read], seconds) else b""
             if b"\0" in signals:
                 return
             if has_interrupt(signals) or perf_counter() >= end:
