@@ -11,5 +11,6 @@ Tests: python -m pytest tests/impl
 PYTEST_DONT_REWRITE: else pytest warns if a program has imported this package before it starts.
 """
 
-# This must come first, as it guards against lazy imports and a foreign `types.py`.
-__import__("spectrace")
+import spectrace  # first, as it guards against a foreign `types.py` and against lazy imports
+
+spectrace.__name__  # noqa: B018  that import may itself be lazy
