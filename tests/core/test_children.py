@@ -75,7 +75,7 @@ def test_a_fork_ends_when_it_has_grown_too_much(monkeypatch):
 
 
 def test_the_item_of_a_worker_that_exits_by_itself_is_not_repeated():
-    [(_, result)] = workers.run_in_workers(os._exit, [3], 1, retries=True)
+    [(_, result)] = workers.run_in_workers(lambda _: os._exit(3), [0], 1, retries=True)
     assert (result.death, result.is_lost) == ("exit code 3", False)
 
 
