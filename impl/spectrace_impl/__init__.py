@@ -11,4 +11,6 @@ Tests: python -m pytest tests/impl
 PYTEST_DONT_REWRITE: else pytest warns if a program has imported this package before it starts.
 """
 
-import spectrace  # noqa: F401  first, as it guards against a foreign `types.py`
+import spectrace  # first, as it guards against a foreign `types.py` and against lazy imports
+
+spectrace.__name__  # noqa: B018  that import may itself be lazy

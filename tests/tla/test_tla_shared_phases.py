@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import signal
 import threading
 from contextlib import nullcontext
 from pathlib import Path
@@ -15,7 +16,7 @@ from test_tla_machine_code import explore
 from tla_text import module_text
 
 import spectrace
-from spectrace.core.base import side_task
+from spectrace.core.base import children
 from spectrace.core.base.deadline import MemoryLimitExceeded
 from spectrace.core.base.errors import AuditError
 from spectrace.core.checking.tla import forking, native, vacuity
@@ -28,6 +29,7 @@ from spectrace.core.engines.native.searching.parallel import Rounds
 from spectrace.core.engines.native.searching.search import MemorySearch
 from spectrace.core.engines.native.tla import graph, linker, machine
 from spectrace.core.system import IS_LINUX
+from spectrace.core.system.signals import terminating_as_interrupt
 
 pytestmark = pytest.mark.verdict
 needs_forks = pytest.mark.skipif(not IS_LINUX, reason="only Linux forks")
@@ -118,8 +120,8 @@ def test_goals_that_do_not_fit_together_are_searched_one_by_one(error, tmp_path,
 def test_a_fork_audits_meanwhile(config, fork, tmp_path, monkeypatch):
     expected = check(tmp_path, config, threads=1)
     assert expected.not_checked if "SYMMETRY" in config else expected.audit.liveness
-    start_fork = side_task.start_fork
-    monkeypatch.setattr(side_task, "start_fork", lambda f: start_fork(int if fork == "dies" else f))
+    start_fork = children.start_fork
+    monkeypatch.setattr(children, "start_fork", lambda f: start_fork(int if fork == "dies" else f))
     owner = (TlaEngine, "may_differ") if "SYMMETRY" in config else (native, "audit_model")
     own_calls = count_calls(monkeypatch, *owner)
     with lowered(THREADS | FORKED_AUDIT):
@@ -146,7 +148,7 @@ def side_tasks(monkeypatch: pytest.MonkeyPatch) -> list[object]:
     answers = []
 
     def run_later(task):
-        return nullcontext(lambda: (answers.append(task()), answers[-1])[1])
+        return nullcontext(lambda _: (answers.append(task()), answers[-1])[1])
 
     monkeypatch.setattr(forking, "start_side_task", run_later)
     monkeypatch.setattr(vacuity, "has_idle_core", lambda: False)
@@ -243,7 +245,7 @@ def test_long_code_is_optimised_in_a_subprocess(process, monkeypatch):
     monkeypatch.setattr(linker, "_EFFORTS", dict.fromkeys((1, 2), Effort.FULL))
     monkeypatch.setattr(machine, "count_cores", lambda: 2)
     started = threading.Event()
-    compilation = child_process.Compilation
+    compilation = child_process.start_compilation
 
     def start(*arguments):
         started.set()
@@ -251,7 +253,7 @@ def test_long_code_is_optimised_in_a_subprocess(process, monkeypatch):
             raise OSError
         return compilation(*arguments)
 
-    monkeypatch.setattr(child_process, "Compilation", start)
+    monkeypatch.setattr(child_process, "start_compilation", start)
     if process == "is stopped":
         monkeypatch.setattr(child_process, "CHILD_SCRIPT", "import time; time.sleep(600)")
     tuning = machine.Tuning(busy_runs=1)
@@ -268,3 +270,41 @@ def test_long_code_is_optimised_in_a_subprocess(process, monkeypatch):
         with compiled.borrow() as context:
             rows = exploration.expand_row(exploration.search.row(0), context)
         assert len(rows) == 3 and exploration.search.contains(rows).all()
+
+
+def test_an_exception_of_the_optimiser_reaches_the_search(monkeypatch):
+    monkeypatch.setattr(machine, "count_cores", lambda: 2)
+    tuning = machine.Tuning(busy_runs=1)
+    with explore(module_text(LAMPS), CONFIG, tuning, threads=2) as (exploration, _):
+        compiled = exploration.machine
+        monkeypatch.setattr(linker, "start_thread", Mock(return_value=(thread := Mock())))
+        compiled.optimise()
+        thread.configure_mock(is_alive=bool, join=Mock(side_effect=[ZeroDivisionError, None]))
+        with pytest.raises(ZeroDivisionError):
+            compiled.optimise()
+
+
+@needs_forks
+@pytest.mark.slow
+@pytest.mark.parametrize("number", ["SIGTERM", "SIGSTOP"])
+def test_the_parent_audits_if_its_fork_gets_a_signal(number, tmp_path, monkeypatch):
+    parent, audit = os.getpid(), native.audit_model
+
+    def audit_after_signal(*arguments):
+        if os.getpid() != parent:
+            signal.raise_signal(getattr(signal, number))
+        return audit(*arguments)
+
+    monkeypatch.setattr(native, "audit_model", audit_after_signal)
+    with lowered(FORKED_AUDIT), terminating_as_interrupt():
+        result = check(tmp_path, "PROPERTY Blink", threads=2)
+    assert (result.verdict, result.exit, bool(result.audit)) == ("holds", 0, True)
+
+
+@needs_forks
+def test_the_parent_lists_the_unused_parts_if_its_fork_is_lost(tmp_path, monkeypatch):
+    monkeypatch.setattr(forking, "start_side_task", lambda _: nullcontext(lambda _: None))
+    monkeypatch.setattr(vacuity, "has_idle_core", lambda: True)
+    with lowered(FORKED_AUDIT):
+        result = check(tmp_path, "INVARIANT Vacuous", threads=1)
+    assert (result.verdict, [x.subject for x in result.not_checked]) == ("holds", ["Vacuous"])

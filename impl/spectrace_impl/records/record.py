@@ -198,6 +198,7 @@ def validate_record(
             )
             reason = f"it was not evaluated in {count}, where a node's state is unknown"
             gaps = {x.name: reason for x in replay.instance.properties}
+        gaps |= dict.fromkeys(replay.unknown, why_not[0])  # `replay.instance` lacks these
         result.not_checked = list_unchecked_properties(
             replay.instance, replay.follower, *why_not, gaps
         )

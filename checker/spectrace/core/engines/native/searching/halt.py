@@ -11,7 +11,9 @@ import ctypes
 import math
 import os
 import threading
+from collections.abc import Callable
 from contextlib import ExitStack
+from functools import partial
 from typing import Self
 
 from spectrace.core.base.threads import start_thread
@@ -56,6 +58,7 @@ class HaltFlag:
         self._set(0)
         self.handled = self.signalled = False
         self._read, self._write = make_pipe()
+        self._read_signals: Callable[[], bytes] = partial(os.read, self._read, 64)
         self._listen()
         self._watcher = start_thread(self._watch)
         self._open_blocks = 1
@@ -89,7 +92,8 @@ class HaltFlag:
         """
         if raises_at_interrupt():
             self._listening.enter_context(handle_signal(SIGINT, self._handle))
-            self._listening.enter_context(reporting_signals(self._write))
+            reporting = reporting_signals(self._read, self._write)
+            self._read_signals = self._listening.enter_context(reporting)
 
     def _handle(self, *_: object) -> None:
         if self.handled:  # pressed twice
@@ -101,7 +105,7 @@ class HaltFlag:
         while True:
             end = math.inf if self._end is None else self._end
             seconds = min(max(0.0, end - perf_counter()), MAX_WAIT_SECONDS)
-            signals = os.read(self._read, 64) if wait_for_pipes([self._read], seconds) else b""
+            signals = self._read_signals() if wait_for_pipes([self._read], seconds) else b""
             if b"\0" in signals:
                 return
             if has_interrupt(signals) or perf_counter() >= end:
