@@ -47,7 +47,7 @@ def _is_switched_off(instance: Instance, decl: InstanceDecl) -> bool:
     """Do parameters keep the encoding from all loops that need steps, and does no lemma ask?"""
     switches = find_switches(instance)
     with suppress(NotEncodable):
-        if switches and not any(map(frames.is_flag, instance.model.vars)):
+        if switches and not any(map(frames.is_loop_flag, instance.model.vars)):
             encode(instance.model, decl, switches)
             return True
     return False

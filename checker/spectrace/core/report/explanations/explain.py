@@ -34,7 +34,6 @@ from spectrace.core.report.explanations.reasons import (
     Reason,
     snippet,
 )
-from spectrace.core.spec.language.actions.frames import is_flag
 from spectrace.core.spec.semantics.bounds import describes_cut
 from spectrace.core.spec.semantics.interpreter import (
     Env,
@@ -46,7 +45,7 @@ from spectrace.core.spec.semantics.interpreter import (
 )
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import LoweredRefinement
+from spectrace.core.spec.typed.model import LoweredRefinement, is_loop_flag
 from spectrace.core.spec.typed.operators.table import FALSE, TRUE
 from spectrace.core.spec.typed.traversal import free_names, parts, reads
 from spectrace.core.spec.typed.values import Value
@@ -363,7 +362,7 @@ def _is_membership(e: ir.Expr) -> bool:
 
 def _has_generated_test(e: ir.If) -> bool:
     """Does it test the instance's state constraint, or whether a proof is within a loop?"""
-    if e.cond.span is None and any(map(is_flag, reads(e.cond))):
+    if e.cond.span is None and any(map(is_loop_flag, reads(e.cond))):
         return True
     return e.span is None and any(map(describes_cut, reads(e.cond)))
 

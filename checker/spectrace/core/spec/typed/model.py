@@ -76,6 +76,11 @@ class VarDecl(Node):
     """Is it a local of a step? Then it has its initial value in every state."""
 
 
+def is_loop_flag(variable: str) -> bool:
+    """Is it a variable such as `Ack.looping`, which a proof adds (language/actions/frames.py)?"""
+    return variable.partition(".")[2].startswith("looping")
+
+
 @dataclass(frozen=True)
 class MessageDecl(Node):
     """A message type."""

@@ -114,6 +114,10 @@ class Config:
     def names(self, keyword: str) -> list[Word | Inline]:
         return self.sections.get(keyword, [])
 
+    def list_unresolved(self) -> list[Inline]:
+        values = [*(entry.value for entry in self.assignments), *self.names("SYMMETRY")]
+        return [value for value in values if isinstance(value, Inline) and not value.is_resolved]
+
 
 def find_embedded_config(source: Source, name: str) -> tuple[int, int] | None:
     """The start and the end of the section `---- CONFIG name ----` in the file of a module."""

@@ -16,7 +16,7 @@ from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import SpecErrors
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.tla.language import errors, syntax
-from spectrace.core.tla.language.config import Config, Inline
+from spectrace.core.tla.language.config import Config
 from spectrace.core.tla.language.levels import DESCRIPTIONS
 from spectrace.core.tla.language.modules import ModuleLoader
 from spectrace.core.tla.language.resolve import ShadowingResolver
@@ -29,12 +29,8 @@ _COLLECTIONS = (Kind.SET, Kind.TUPLE, Kind.RECORD)
 
 def resolve_expressions(config: Config, root: syntax.Module, loader: ModuleLoader) -> None:
     """Resolves the new expressions, and adds their atoms to `config`. Raises SpecErrors."""
-    values = [*(entry.value for entry in config.assignments), *config.names("SYMMETRY")]
-    pending = [value for value in values if isinstance(value, Inline) and not value.is_resolved]
-    if not pending:
-        return
     resolver = _ConfigResolver(config, root, loader)
-    for value in pending:
+    for value in config.list_unresolved():
         resolver.resolve(value.definition.body)
         level = loader.levels.estimate(value.definition.body).level
         if level > Level.CONSTANT:

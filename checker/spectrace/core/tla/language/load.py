@@ -48,7 +48,6 @@ from spectrace.core.tla.language.config import (
     override_constant,
     parse_config,
 )
-from spectrace.core.tla.language.config_expressions import resolve_expressions
 from spectrace.core.tla.language.constants import ConstantFolder
 from spectrace.core.tla.language.expand import Expander
 from spectrace.core.tla.language.functions import FunctionCloser
@@ -281,7 +280,10 @@ class LoadedSpec:
             declaration: make(Kind.VARIABLE, data=variable)
             for declaration, variable in zip(declared, self._variables, strict=True)
         }
-        resolve_expressions(config, root, loader)
+        if config.list_unresolved():  # most checks need not import this
+            from spectrace.core.tla.language.config_expressions import resolve_expressions
+
+            resolve_expressions(config, root, loader)
         self._strings = order_strings(config, root, loader.modules)
         # Constants may be evaluated before the real model exists, in this one without formulas. The
         # real one takes over its hashes of the data files that were read, and its random draws.

@@ -25,6 +25,7 @@ from spectrace.core.spec.language.actions.variables import BLANKS, blank, open_s
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed import model as m
 from spectrace.core.spec.typed.capacities import OpenSize
+from spectrace.core.spec.typed.model import is_loop_flag as is_loop_flag
 from spectrace.core.spec.typed.operators.table import fresh_name
 from spectrace.core.spec.typed.traversal import (
     Block,
@@ -75,10 +76,6 @@ def list_frames(
         if any(isinstance(x, ir.For) and x.span for x in statements(step.body)):
             taken.add(name)
             yield Frame(step, own, _declare_all(name, step, own, declared | hoisting.variables))
-
-
-def is_flag(variable: str) -> bool:
-    return variable.partition(".")[2].startswith("looping")
 
 
 def _make_unique(name: str, taken: Container[str]) -> str:
