@@ -83,11 +83,15 @@ class StepDescription:
         return tuple(f"{text} to {receiver}" if receiver else text for text, receiver in self.sent)
 
     def group_sends(self) -> list[str]:
-        """Like `sends`, but a multicast is shown once."""
-        receivers: dict[str, list[str]] = {}
+        """Like `sends`, but a message that goes to several receivers in a row is shown once."""
+        runs: list[tuple[str, list[str]]] = []
         for text, receiver in self.sent:
-            receivers.setdefault(text, []).extend([receiver] if receiver else [])
-        return [f"{x} to {join_sorted(names)}" if names else x for x, names in receivers.items()]
+            last, names = runs[-1] if runs else ("", [])
+            if receiver and names and text == last and receiver not in names:
+                names.append(receiver)
+            else:
+                runs.append((text, [receiver] if receiver else []))
+        return [f"{text} to {', '.join(names)}" if names else text for text, names in runs]
 
     def list_effects(self, is_brief: bool = False) -> Iterator[Effect]:
         """Yields the lines below the label. is_brief: leave out the old values."""
