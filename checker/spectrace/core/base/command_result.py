@@ -14,7 +14,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, ClassVar
 
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.escaping import printable
+from spectrace.core.base.escaping import one_line
 from spectrace.core.base.exits import VERDICTS, Exit
 from spectrace.core.base.not_checked import (
     NotChecked,
@@ -162,7 +162,7 @@ class CommandResult:
         return self.exit == Exit.OK
 
     def __str__(self) -> str:
-        return printable("\n".join(self.lines()))
+        return "\n".join(map(one_line, self.lines()))
 
 
 class JudgedResult(CommandResult):

@@ -11,9 +11,9 @@ import sys
 
 from spectrace.core.base.lazy import compile_on_use
 
-# U+202A to U+202E and U+2066 to U+2069 change the order in which text is shown.
+# U+2028 and U+2029 end a line. U+202A to U+202E and U+2066 to U+2069 reorder the text.
 UNPRINTABLE = compile_on_use(
-    "[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\ud800-\udfff\ufffe\uffff]"
+    "[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069\ud800-\udfff\ufffe\uffff]"
 )
 MAX_QUOTED_LINE = 240  # characters
 MAX_MESSAGE_LINE = 2000

@@ -12,6 +12,7 @@ checkout of a CI job, or else to the current folder.
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -217,8 +218,11 @@ def _sarif_result(finding: CiFinding) -> dict[str, Any]:
 
 
 def _sarif_message(text: str) -> dict[str, str]:
-    """A SARIF message. Single braces would be placeholders (section 3.11.5)."""
-    return {"text": printable(text).replace("{", "{{").replace("}", "}}")}
+    """A SARIF message without placeholders (section 3.11.5) and links (section 3.11.6)."""
+    text = printable(text).replace("{", "{{").replace("}", "}}")
+    if "](" in text:  # other brackets stay, as not every viewer removes the backslashes
+        text = re.sub(r"[\\\[\]]", r"\\\g<0>", text)
+    return {"text": text}
 
 
 def _sarif_location(file: str, span: Span | None) -> dict[str, Any]:

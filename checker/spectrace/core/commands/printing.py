@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from spectrace.core.base.command_result import CommandResult, StyledLine
-from spectrace.core.base.escaping import write_stderr
+from spectrace.core.base.escaping import one_line, write_stderr
 from spectrace.core.report.output import (
     StdoutError,
     is_stdout,
@@ -48,7 +48,7 @@ class _Relay:
             self._prompt_lines -= 1
             print_lines([line], self._aside)
             return
-        self._batch.append(line.replace("\n", "\\n"))
+        self._batch.append(one_line(line))
         if len(self._batch) >= BATCH_LINES:
             self.flush()
 

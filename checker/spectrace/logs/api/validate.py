@@ -25,7 +25,7 @@ from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.errors import UsageError, arguments
 from spectrace.core.interface.files import OutputKind, spec_files
 from spectrace.core.interface.loading import LoadOptions, TlaKeywords, locating_errors
-from spectrace.core.interface.reports import DeclaredIn, format_count, mark_intended
+from spectrace.core.interface.reports import DeclaredIn, format_count, mark_intended, one_line
 from spectrace.core.interface.runtime import (
     SIGINT,
     Budget,
@@ -102,7 +102,7 @@ class Progress:
         if self.show and event is not self._shown and (suspect := describe_suspect(validation)):
             self._shown = event
             hints = [f"hint: {x}" for x in validation.list_costly() if x != validation.growth]
-            self.show("\n".join([*suspect.lines(), *hints]))
+            self.show("\n".join(map(one_line, [*suspect.lines(), *hints])))
 
 
 @dataclass(frozen=True)

@@ -158,14 +158,18 @@ class SpecReasons(Reasons):
         """Is the event rejected because it receives a message before the line that sends it?"""
         return self.history.is_sent_later and any(n.kind == "received" for n in notes)
 
+    def _list_reasons(self, n: RejectionNote) -> Iterator[tuple[str, ...]]:
+        reasons = super()._list_reasons(n)
+        if n.kind == "property" and not n.what.violation.error:
+            yield *next(reasons), *self._explain_property(n)
+        yield from reasons
+
     def _describe_note(self, n: RejectionNote) -> Iterator[str]:
         match n.kind:
             case "blocked" if n.call and n.state:
                 arguments, message = n.what
                 with suppress(EvaluationError):
                     yield from self._describe_blocked(n.call, arguments, message, n.state)
-            case "property" if not n.what.violation.error:
-                yield self._describe_violation(n) + self._explain_property(n)
             case "received":
                 yield from self._describe_missing_message(n)
             case "astray":
@@ -248,7 +252,7 @@ class SpecReasons(Reasons):
     def _read_names(self) -> Env:
         return self.search.rules.phrase_reader.readable_env(self.event)
 
-    def _explain_property(self, n: RejectionNote) -> str:
+    def _explain_property(self, n: RejectionNote) -> list[str]:
         """Returns a further line with the false parts of a property, and their values."""
         with _if_quick():
             violation, before = n.what
@@ -259,8 +263,8 @@ class SpecReasons(Reasons):
             else:
                 reason = self.explainer.condition(*next(self._list_conditions(n)))
             claims = ", and ".join(leaf.claim for leaf in reason.leaves())
-            return f"\n  {claims}, as {_format_values(reason)}".removesuffix(", as ")
-        return ""
+            return [f"  {claims}, as {_format_values(reason)}".removesuffix(", as ")]
+        return []
 
     def _list_conditions(self, n: RejectionNote) -> Iterator[tuple[ir.Expr, Env, EvaluationScope]]:
         """Yields the expressions on which a step has failed, with what they were evaluated in."""

@@ -306,9 +306,9 @@ class TlaReasons(Reasons):
         has_rules = self.search.binding.event
         return super().reads_as(e, kind) if has_rules else self.name_steps(e, kind)
 
-    def _describe_note(self, n: RejectionNote) -> Iterator[str]:
-        if lines := [*super()._describe_note(n), *self._explain(n)]:
-            yield "\n".join(lines)
+    def _list_reasons(self, n: RejectionNote) -> Iterator[tuple[str, ...]]:
+        if lines := (*self._describe_note(n), *self._explain(n)):
+            yield lines
 
     def _explain(self, n: RejectionNote) -> Iterator[str]:
         """Yields the lines that say why a step is disabled, or a property or condition false."""

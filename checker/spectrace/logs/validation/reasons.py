@@ -133,13 +133,17 @@ class Reasons(ABC):
 
         A reason may have several lines, and the result is cut off after MAX_LINES.
         """
-        reasons: dict[str, None] = {}
+        reasons: dict[tuple[str, ...], None] = {}
         for n in sorted(notes, key=lambda n: RANK.index(n.kind)):
             with suppress(UsageError, TooManyOpenValues):
-                reasons |= dict.fromkeys(self._describe_note(n))
+                reasons |= dict.fromkeys(self._list_reasons(n))
             if len(reasons) >= limit:
                 break
-        return [line for reason in list(reasons)[:limit] for line in reason.split("\n")][:MAX_LINES]
+        return [line for reason in list(reasons)[:limit] for line in reason][:MAX_LINES]
+
+    def _list_reasons(self, n: RejectionNote) -> Iterator[tuple[str, ...]]:
+        """The lines of each reason for a note. A line break within one is the user's text."""
+        return ((line,) for line in self._describe_note(n))
 
     def list_differences(self, notes: list[RejectionNote], limit: int) -> list[dict[str, Any]]:
         """The values in which spec and log differ, as data."""

@@ -13,6 +13,7 @@ from contextlib import suppress
 from itertools import islice
 
 from spectrace.core.interface.machine import State, Step, TooManyOpenValues
+from spectrace.core.interface.reports import one_line
 from spectrace.core.interface.runtime import with_deep_stack
 from spectrace.logs.watching.keys import KeyRecord
 from spectrace.logs.watching.model import LimitReached, ReportedStep
@@ -56,14 +57,14 @@ class Explanation:
             others = "; ".join(map(self.label, overlapping[:MAX_REASONS]))
             lines.append(f"  no order with the spans that overlap it helps: {others}")
         history = [self.label(earlier) for earlier in self.record.history]
-        text = "\n".join([*lines, *self._history_lines(history, label)])
+        text = "\n".join(map(one_line, [*lines, *self._history_lines(history, label)]))
         key = self.key if self.sort else None
         return Rejection(text, key, label, reasons, history, self.violated)
 
     def unreadable(self, name: str, reason: str) -> Rejection:
         history = [self.label(earlier) for earlier in self.record.history]
         lines = [f"{self._subject()} cannot read the step {name}", f"  {reason}"]
-        text = "\n".join([*lines, *self._history_lines(history, name)])
+        text = "\n".join(map(one_line, [*lines, *self._history_lines(history, name)]))
         return UnreadableReport(text, self.key if self.sort else None, name, [reason], history)
 
     def _subject(self) -> str:

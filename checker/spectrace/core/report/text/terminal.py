@@ -37,9 +37,10 @@ UNBROKEN = compile_on_use(
     r"| *(--|\\\* |instance default: )?not[-_]checked"  # a declaration to paste
 )
 # No line breaks within `seed 0`, a short piece of quoted code, or a comparison such as `x <= 3`.
+# Nor before `::`, with which a user's text would become a command to GitHub Actions.
 WORD = compile_on_use(
     r"(?:\(?(?:seed|step|line|depth|connection) (?=\d)|\(?`[^`]{1,24}(?=`))?"
-    r"\S+(?: (?:[=!<>]=|[=<>→]) \S+)?"
+    r"\S+(?: (?:[=!<>]=|[=<>→]) \S+)?(?:\s+::\S*)*"
 )
 PHRASE_END = compile_on_use(r"[,;:.—·] ")
 CLEAR_LINE = "\r\x1b[2K"
