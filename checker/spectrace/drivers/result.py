@@ -436,7 +436,7 @@ class DriveResult(JudgedResult):
         if self.report is None:
             if form != "html":
                 raise UsageError("there is no trace to draw", "the HTML page shows the coverage")
-            return self.coverage.draw()
+            return self.coverage.draw(self)
         why = self.failure.lines() if self.failure else []
         if self.failure and self.failure.traceback:
             why += self.failure.traceback.splitlines()
@@ -445,4 +445,4 @@ class DriveResult(JudgedResult):
         diagram = self.report.diagram(
             title=self.title, claim=self._format_headline(), why=why, wrong=bool(why)
         )
-        return render_diagram(diagram, form)
+        return render_diagram(diagram, form, self)

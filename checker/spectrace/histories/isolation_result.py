@@ -213,7 +213,7 @@ class IsolationResult(AccountedResult):
     def draw(self, form: str = "html") -> str:
         from spectrace.core.interface.diagrams import render_diagram
 
-        return render_diagram(self._diagram(), form)
+        return render_diagram(self._diagram(), form, self)
 
     def _diagram(self) -> Diagram:
         """Returns a diagram with a lane for each transaction and an arrow for each dependency."""

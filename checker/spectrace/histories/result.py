@@ -435,18 +435,18 @@ class HistoryResult(AccountedResult):
 
     def draw(self, form: str = "html") -> str:
         """A diagram of the rejected operations, or of a linearization: "html" or "svg"."""
-        from spectrace.core.interface.diagrams import Diagram, render_diagram, render_timeline
+        from spectrace.core.interface.diagrams import Diagram, render_diagram
 
         report = self.report()
         if self.witness is None and not (self.provisional == "accept" and form in ("html", "svg")):
             return render_diagram(
-                Diagram(report.files, report.headline.plain, False, report.facts), form
+                Diagram(report.files, report.headline.plain, False, report.facts), form, self
             )
         if form not in ("html", "svg"):
             raise UsageError(
                 f"there is no diagram format for histories called `{form}`", "there are html, svg"
             )
-        return render_timeline(self._timeline(report), form)
+        return render_diagram(self._timeline(report), form, self)
 
     def _timeline(self, report: Report) -> Timeline:
         """The end of the longest key's linearization, or the operations that prevent one."""

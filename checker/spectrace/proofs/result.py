@@ -440,10 +440,9 @@ def _draw(result: JudgedResult, report: SpecReport | None, form: str, **fields: 
 
     title, claim, *_ = map(str, result.lines())
     if report is None or report.result.trace is None:
-        failed = result.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN)
-        return render_diagram(Diagram(title, claim, failed), form)
+        return render_diagram(Diagram(title, claim), form, result)
     fields = {"why": [line.plain for line in report.why()[1:]], **fields}
     diagram = diagram_from_trace(
         report.instance, report.result.trace, title=title, claim=claim, wrong=True, **fields
     )
-    return render_diagram(diagram, form)
+    return render_diagram(diagram, form, result)

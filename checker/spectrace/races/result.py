@@ -371,7 +371,7 @@ class ConcurrentResult(DriveResult):
             steps=steps,
             why=[*self.failure.lines(), *(self.failure.traceback or "").splitlines()],
         )
-        return render_diagram(diagram, form)
+        return render_diagram(diagram, form, self)
 
 
 def _count_switches(count: int) -> str:

@@ -165,7 +165,6 @@ class RecordAnswer(Validated):
             )
         shown = [describe_goal(goal, verbose) for goal in recorded.unfinished]
         counts = []
-        body = []
         if rejection := recorded.rejected:
             claim = "the spec does not allow this line"
             if rejection.is_fault:
@@ -174,7 +173,6 @@ class RecordAnswer(Validated):
                 claim = "a line is missing before this one"
             elif rejection.property:
                 claim = f"{rejection.property} is violated at this line"
-            body = section("the line:", [f"--> {recorded.place}", json_text(recorded.line)])
         elif recorded.counts["return"]:
             served = ": linearizable, in the order in which nodes executed it" * recorded.has_store
             requests = format_count(recorded.counts["invoke"], "request")
@@ -194,9 +192,8 @@ class RecordAnswer(Validated):
         details += [self.audit.describe()] if self.audit and verbose else []
         spec = recorded.instance.model.name
         files = ", ".join(self.traces)
-        body += self._explain()
         claim = self.describe_gaps() or claim
-        report = Report(spec, files, self.verdict, claim, details, (), body, self.place)
+        report = Report(spec, files, self.verdict, claim, details, (), self._explain(), self.place)
         report.not_checked = self.format_not_checked(verbose)
         report.truncates_details = False
         return report
@@ -225,8 +222,10 @@ class RecordAnswer(Validated):
         return used._replace(faults=faults).describe()
 
     def _explain(self) -> list[str]:
-        rejection = self.found.rejected
-        return section(f"why ({rejection.about}):", rejection.reasons) if rejection else []
+        if not (rejection := self.found.rejected):
+            return []
+        line = section("the line:", [f"--> {self.found.place}", json_text(self.found.line)])
+        return line + section(f"why ({rejection.about}):", rejection.reasons)
 
     def _list_coverage(self) -> list[str]:
         counts = [f"  {n:,} × {action}" for action, n in sorted(self.found.actions.items())]

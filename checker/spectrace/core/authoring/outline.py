@@ -46,7 +46,11 @@ def show(
 
     Raises the same errors as `load`.
     """
-    from spectrace.core.report.diagrams.diagram import as_dict, diagram_from_itf
+    from spectrace.core.report.diagrams.diagram import (
+        as_dict,
+        diagram_from_itf,
+        list_stored_failures,
+    )
 
     if unused and form:
         raise UsageError("--unused is for specs, and --as for traces")
@@ -70,10 +74,10 @@ def show(
         steps = trace.describe_frames(frames)
         meta = as_dict(data.get("#meta"))
         is_lasso = "loop" in data and ("closing" in meta or "why" in meta)
-        diagram = diagram_from_itf(data, path.name) if is_lasso else None
-        closing = diagram.steps[len(frames) - 1 :] if diagram else ()
+        closing = diagram_from_itf(data, path.name).steps[len(frames) - 1 :] if is_lasso else ()
         lines = report.format_frames(steps, data.get("loop"), closing)
-        lines += [Text(line) for line in ("", *diagram.why)] if diagram and diagram.why else []
+        if why := list_stored_failures(data):
+            lines += [Text(line) for line in ("", *why)]
         return document_from_lines(to_lines(lines), {"file": str(path), "states": states})
     if form:
         if path is not None:

@@ -137,22 +137,39 @@ class Scenarios(JudgedResult):
         }
 
     def pictured(self) -> bool:
-        return self.found[0].trace is not None
+        return self._rank_outcomes()[0][1].trace is not None
+
+    def _rank_outcomes(self) -> list[tuple[Presenter, ScenarioOutcome]]:
+        """First those that are not as declared, and then those with a violation."""
+        pairs = zip(self.presenters, self.found, strict=True)
+        return sorted(
+            pairs, key=lambda x: (x[1].expected, x[1].status == "unknown", not x[1].violations)
+        )
 
     def draw(self, form: str = "html") -> str:
         from spectrace.core.report.diagrams.diagram import Diagram
         from spectrace.core.report.diagrams.formats import render_diagram
 
-        presenter = self.presenters[0]
-        outcome = self.found[0]
+        (presenter, outcome), *others = self._rank_outcomes()
+        claim, *why = _describe(presenter, outcome)
         captions: dict[str, Any] = {
             "title": presenter.title,
-            "claim": f"{outcome.status}: {_format_claim(outcome)}",
-            "why": [outcome.message] if outcome.status == "impossible" else [],
+            "claim": claim,
+            "why": why,
+            "is_alarming": bool(outcome.violations),
+            "others": [_describe(p, x) for p, x in others if x.violations or not x.expected],
         }
-        if outcome.trace:
-            return render_diagram(presenter.show(outcome.trace).diagram(**captions), form)
-        return render_diagram(Diagram(**captions), form)
+        if outcome.trace is None:
+            return render_diagram(Diagram(**captions), form, self)
+        diagram = presenter.show(outcome.trace).diagram(**captions)
+        diagram.mark_steps({violation.step for violation in outcome.violations})
+        return render_diagram(diagram, form, self)
+
+
+def _describe(presenter: Presenter, outcome: ScenarioOutcome) -> list[str]:
+    """The verdict, the violations, and what blocks a step, as a diagram shows them."""
+    lines = [line.plain.strip() for line in _format_verdict(outcome, presenter.file, False)]
+    return [*lines, outcome.message] if outcome.status == "impossible" else lines
 
 
 def _format_claim(outcome: ScenarioOutcome) -> str:

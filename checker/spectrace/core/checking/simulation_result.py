@@ -206,10 +206,8 @@ class Simulation(JudgedResult):
         diagram = self.report.picture()
         diagram.claim = str(self.lines()[1])
         diagram.facts = [self.report.format_sizes()]
-        diagram.is_alarming = bool(self.exit)
-        if not diagram.wrong:
-            diagram.why = self.format_not_checked() if self.blocking else []
-        return render_diagram(diagram, form)
+        diagram.why = diagram.why if diagram.wrong else []
+        return render_diagram(diagram, form, self)
 
     def pictured(self) -> bool:
         return self.report.pictured()

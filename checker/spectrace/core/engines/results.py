@@ -176,7 +176,7 @@ class LazilyReported(CommandResult):
         return self._report
 
     def draw(self, form: str = "html") -> str:
-        return self._report.draw(form)
+        return self._timed_report().draw(form)
 
     def pictured(self) -> bool:
         return self._report.pictured()

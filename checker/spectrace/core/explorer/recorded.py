@@ -12,7 +12,7 @@ from spectrace.core.base.errors import UsageError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.engines.results import State, Step, Trace
 from spectrace.core.explorer.session import EnabledStep, Explorer, PropertyValue
-from spectrace.core.report.diagrams.diagram import Diagram, diagram_from_itf
+from spectrace.core.report.diagrams.diagram import Diagram, diagram_from_itf, list_stored_failures
 from spectrace.core.report.explanations.reasons import BlockedAction
 from spectrace.core.report.trace import read_frames
 from spectrace.core.report.trace.states import cut_trace
@@ -59,8 +59,8 @@ class RecordedExplorer(Explorer):
 
     @property
     def properties(self) -> list[PropertyValue]:
-        """The failure at the end of the file, if it records one."""
-        why = diagram_from_itf(self._document, "").why if self._is_at_end else ()
+        """The failures that the file records up to here."""
+        why = list_stored_failures(self._encode_trace())
         return [PropertyValue("check", "as the file says", False, tuple(why))] if why else []
 
     @property

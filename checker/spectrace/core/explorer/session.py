@@ -552,6 +552,10 @@ class Explorer:
         document = self._shown.itf()
         meta = {**self._origin, **document["#meta"]}  # readers look for the origin at the start
         meta["why"] = _format_failures([x for x in self.properties if x.is_failure])
+        for failure in self._list_failures():
+            if failure.step is not None:
+                state = document["states"][failure.step].setdefault("#meta", {})
+                state["why"] = [*state.get("why", ()), *_format_failures([failure])]
         if self._origin:
             meta[BEGIN] = self.begin
         if reported := self._reported.get(tuple(self.choices)):

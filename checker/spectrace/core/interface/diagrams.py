@@ -17,7 +17,8 @@ if TYPE_CHECKING:
         mark_failure,
     )
     from spectrace.core.report.diagrams.formats import render_diagram
-    from spectrace.core.report.diagrams.histories import OperationBar, Timeline, render_timeline
+    from spectrace.core.report.diagrams.histories import OperationBar, Timeline
+    from spectrace.core.report.diagrams.text import escape_markup
     from spectrace.core.report.export.names import identifier
     from spectrace.core.report.trace.actors import Actors
     from spectrace.core.report.trace.events import TakenMessage, TraceEvent

@@ -21,6 +21,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Protocol
 
+from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.engines import results
@@ -43,7 +44,7 @@ class Coverage(Protocol):
     def never_taken(self) -> list[str]: ...
     def lines(self) -> list[str]: ...
     def data(self) -> dict[str, Any]: ...
-    def draw(self) -> str: ...
+    def draw(self, result: CommandResult | None = None) -> str: ...
 
 
 class ShownTrace(Protocol):

@@ -19,6 +19,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
+from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.source import Source, Span, line_name
 from spectrace.core.engines.python.branches import WRITTEN_KINDS, number_branches
 from spectrace.core.engines.python.compiled import CompiledInstance
@@ -233,7 +234,7 @@ class SpecCoverage:
             )
         return {**self._totals(), "never_taken": never_taken}
 
-    def draw(self) -> str:
+    def draw(self, result: CommandResult | None = None) -> str:
         """An HTML page with the source of the spec, in which the gaps are marked."""
         from spectrace.core.report.diagrams.coverage import draw_source
 
@@ -249,7 +250,7 @@ class SpecCoverage:
             if not gap.block:
                 partial.add(gap.line)
         title = f"{self.instance.model.name}: coverage"
-        return draw_source(title, self.summary(), self._source, missed, partial, notes)
+        return draw_source(title, self.summary(), self._source, missed, partial, notes, result)
 
 
 def _key(action: Transition) -> ActionKey:

@@ -86,7 +86,7 @@ class CommandFailure(CommandResult):
         from spectrace.core.report.diagrams.diagram import Diagram
         from spectrace.core.report.diagrams.formats import render_diagram
 
-        return render_diagram(Diagram(self.message, self.verdict), form)
+        return render_diagram(Diagram(self.message, self.verdict), form, self)
 
 
 def wrap_for_terminal(text: str, columns: int) -> str:

@@ -17,7 +17,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.command_result import JudgedResult, to_lines
-from spectrace.core.base.exits import Exit, StopCause
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import asdict
 from spectrace.core.base.not_checked import (
     DeclaredIn,
@@ -355,19 +355,17 @@ class SearchReport(JudgedResult, ABC):
     def draw(self, form: str = "html") -> str:
         from spectrace.core.report.diagrams.formats import render_diagram
 
-        return render_diagram(self.picture(), form)
+        return render_diagram(self.picture(), form, self)
 
     def make_captions(self) -> dict[str, Any]:
         """The texts above a diagram."""
         facts = [self.format_sizes(), *self._list_scope(True), ", ".join(self.list_counts())]
-        facts += self.format_not_checked(verbose=True)
         others = [
             [Text("also ") + x.headline(), *x.behaviour(), *x.why()] for x in self._list_others()
         ]
         return {
-            "is_alarming": self.exit != Exit.OK,
             "others": [[line.plain for line in lines] for lines in others],
-            "why": self.format_not_checked() if self.blocking else [],
+            "why": [],
             "title": " · ".join(self.names),
             "claim": self.headline().plain,
             "facts": [fact for fact in facts if fact],

@@ -91,8 +91,8 @@ class SimulationResult(DriveResult):
     def draw(self, form: str = "html") -> str:
         if self.report or form != "html":
             return super().draw(form)
-        facts = [*self._list_details(verbose=False), *self.format_not_checked(False)]
-        return render_diagram(Diagram(self.title, self._format_headline(), facts=facts), form)
+        facts = [*self._list_details(verbose=False)]
+        return render_diagram(Diagram(self.title, self._format_headline(), facts=facts), form, self)
 
 
 class ObservedTrace:

@@ -8,9 +8,9 @@ machine and the sweep's TOML file. Notebooks show only the part from `render_res
 from __future__ import annotations
 
 from base64 import b64encode
-from html import escape
 from typing import Any
 
+from spectrace.core.interface.diagrams import escape_markup
 from spectrace.experiments.sweeps.cells import Cell
 from spectrace.experiments.sweeps.kind import format_label
 from spectrace.experiments.sweeps.plan import SweepPlan
@@ -44,22 +44,23 @@ Tables = list[tuple[str, list[list[str]]]]  # titles and cells
 def render_page(plan: SweepPlan, results: str, columns: dict[str, list[Any]]) -> str:
     """results: the text of `render_results`."""
     title = plan.title or "Sweep"
-    parts = [f"<h1>{escape(title)}</h1>"]
+    parts = [f"<h1>{escape_markup(title)}</h1>"]
     if plan.about:
-        parts.append(f"<p>{escape(plan.about)}</p>")
+        parts.append(f"<p>{_escape_lines(plan.about)}</p>")
     parts.append(results)
     parts.append("<h2>Versions and machine</h2>")
     parts += [
-        f"<p>{escape(x)}</p>" for x in dict.fromkeys(columns["versions"] + columns["machine"])
+        f"<p>{escape_markup(x)}</p>"
+        for x in dict.fromkeys(columns["versions"] + columns["machine"])
     ]
     if plan.text:
-        parts.append(f"<h2>The file of this sweep</h2><pre>{escape(plan.text)}</pre>")
+        parts.append(f"<h2>The file of this sweep</h2><pre>{_escape_lines(plan.text)}</pre>")
     cells = [[format_label(v) for v in row] for row in zip(*columns.values(), strict=True)]
     all_runs = _render_table([list(columns), *cells])
     parts.append(f"<details><summary>All {len(cells):,} runs</summary>{all_runs}</details>")
     head = f'<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="{POLICY}">'
     head += '<meta name="viewport" content="width=device-width">'
-    head += f"<title>{escape(title)}</title><style>{STYLE}</style>"
+    head += f"<title>{escape_markup(title)}</title><style>{STYLE}</style>"
     top = f'<html lang="en"><head>{head}</head><body>'
     return "\n".join(["<!doctype html>", top, *parts, "</body></html>\n"])
 
@@ -70,20 +71,24 @@ def render_results(plan: SweepPlan, plotted: list[Cell], tables: Tables, caveats
     for plot in plan.plots if plotted else ():
         description = plot.title or ", ".join([plot.x, *plot.y])
         parts.append(_render_image(description, draw(plot, plotted, "svg")))
-    parts += [f"<h2>{escape(title)}</h2>{_render_table(cells)}" for title, cells in tables]
+    parts += [f"<h2>{escape_markup(title)}</h2>{_render_table(cells)}" for title, cells in tables]
     text = "\n".join(caveats).strip()
-    return "\n".join([*parts, f"<pre>{escape(text)}</pre>"])
+    return "\n".join([*parts, f"<pre>{_escape_lines(text)}</pre>"])
+
+
+def _escape_lines(text: str) -> str:
+    return "\n".join(map(escape_markup, text.expandtabs().splitlines()))
 
 
 def _render_table(cells: list[list[str]]) -> str:
-    head = "".join(f"<th>{escape(name)}</th>" for name in cells[0])
+    head = "".join(f"<th>{escape_markup(name)}</th>" for name in cells[0])
     body = "".join("<tr>" + "".join(map(_render_cell, row)) + "</tr>" for row in cells[1:])
     return f'<div class="wide"><table><tr>{head}</tr>{body}</table></div>'
 
 
 def _render_cell(text: str) -> str:
     number = ' class="number"' if text[:1].isdigit() else ""
-    return f"<td{number}>{escape(text)}</td>"
+    return f"<td{number}>{escape_markup(text)}</td>"
 
 
 def _render_image(title: str, svg: bytes) -> str:
@@ -91,4 +96,5 @@ def _render_image(title: str, svg: bytes) -> str:
 
     That way it cannot inject markup, and its ids cannot clash with those of other plots.
     """
-    return f'<img alt="{escape(title)}" src="data:image/svg+xml;base64,{b64encode(svg).decode()}">'
+    source = f"data:image/svg+xml;base64,{b64encode(svg).decode()}"
+    return f'<img alt="{escape_markup(title)}" src="{source}">'

@@ -39,11 +39,7 @@ class Report:
     @property
     def facts(self) -> list[str]:
         """The details and warnings, as a diagram shows them."""
-        return [
-            *self.details,
-            *self.not_checked,
-            *(f"warning: {warning}" for warning in self.warnings),
-        ]
+        return [*self.details, *(f"warning: {warning}" for warning in self.warnings)]
 
     def lines(self) -> list[str]:
         lines: list[Text | str] = [text.make_title(self.spec, self.files, ""), self.headline]

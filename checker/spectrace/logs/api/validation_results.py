@@ -100,7 +100,7 @@ class Validated(ReportedResult):
 
     def coverage_html(self) -> str:
         """A page with the source of the spec, in which the parts in `never_taken` are marked."""
-        return self._require_coverage().draw()
+        return self._require_coverage().draw(self)
 
     def _require_coverage(self) -> SpecCoverage:
         if self.spec_coverage is None:
@@ -172,7 +172,7 @@ class Validated(ReportedResult):
     def draw(self, form: str = "html") -> str:
         from spectrace.core.interface.diagrams import render_diagram
 
-        return render_diagram(self.picture(), form)
+        return render_diagram(self.picture(), form, self)
 
 
 class LogReport(Validated):

@@ -180,7 +180,7 @@ class Seen(JudgedResult):
 
     def coverage_html(self) -> str:
         """A page with the source of the spec, in which these are marked."""
-        return self.coverage.draw()
+        return self.coverage.draw(self)
 
     def _count_absent(self) -> dict[str, int]:
         """For each variable, the steps that lack it although others of their action report it."""

@@ -398,8 +398,7 @@ class TlaProof(ProofOutcome):
 
         diagram = (self.counterexample or self.cti or self.configured).picture()
         diagram.claim = self.lines()[1]  # the line with the verdict, after the title
-        diagram.facts = [*self._list_scope(), *self.format_not_checked(verbose=True)]
-        diagram.is_alarming = bool(self.exit)
+        diagram.facts = [*self._list_scope()]
         diagram.why = diagram.why if diagram.wrong else []
         if self.cti and not self.counterexample:
             diagram.begin = CTI_HEADING
@@ -407,7 +406,7 @@ class TlaProof(ProofOutcome):
             why = self._explain_cti(typed_report.FIRST_STATE)
             diagram.why = [line.plain for line in why if line.plain]
             diagram.marked = self._shared["relevant"]
-        return render_diagram(diagram, form)
+        return render_diagram(diagram, form, self)
 
     @with_wide_integers
     def data(self) -> dict[str, Any]:

@@ -455,7 +455,7 @@ class Run(JudgedResult):
             )
         else:
             diagram = Diagram(title, claim, self.provisional != "nothing_found", facts)
-        return render_diagram(diagram, form)
+        return render_diagram(diagram, form, self)
 
     def data(self) -> dict[str, Any]:
         outcome = self.outcome

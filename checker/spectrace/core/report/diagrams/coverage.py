@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
 
+from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.source import LINES_PER_MODULE, Source
 from spectrace.core.report.diagrams.document import html_document, read_asset, render_header
 from spectrace.core.report.diagrams.text import escape_markup
@@ -20,6 +21,7 @@ def draw_source(
     missed: Collection[int],
     partial: Collection[int],
     notes: Mapping[int, str],
+    result: CommandResult | None = None,
 ) -> str:
     """Builds the page. Lines of imported modules are numbered as in `Source`.
 
@@ -30,6 +32,7 @@ def draw_source(
         missed: The lines that never ran.
         partial: The lines whose condition always had the same value.
         notes: What is written beside some lines.
+        result: The test that has covered this.
     """
 
     def render_file(file: Source, offset: int) -> Iterator[str]:
@@ -47,8 +50,9 @@ def draw_source(
                 f"<code>{escape_markup(text.rstrip().expandtabs(4))}</code></div>"
             )
 
-    body = [*render_header(title, claim=summary, is_failure=bool(missed or partial)), "<main>"]
-    body += render_file(source, 0)
+    has_gaps = bool(missed or partial)
+    body = [*render_header(title, claim=summary, is_failure=has_gaps, result=result, unfolds=True)]
+    body += ["<main>", *render_file(source, 0)]
     for index, module in enumerate(source.imported, 1):
         if any(line // LINES_PER_MODULE == index for line in notes):
             body += render_file(module, index * LINES_PER_MODULE)

@@ -205,6 +205,11 @@ class Diagram:
     def mark(self, path: str) -> str:
         return "* " if self.find_variable(path) in self.marked else ""
 
+    def mark_steps(self, numbers: Collection[int]) -> None:
+        """Marks these steps as failures."""
+        numbered = enumerate(self.steps, 1)
+        self.steps = [replace(x, wrong=True) if n in numbers else x for n, x in numbered]
+
     @property
     def ending(self) -> str | None:
         """How a lasso continues after its last step."""
@@ -330,8 +335,8 @@ def diagram_from_itf(data: dict[str, Any], name: str) -> Diagram:
         updates = compare_texts(frames[number - 1].values, frames[number].values)
         steps.append(DrawnStep(**vars(step), event=event, updates=updates))
 
-    why = _strings_in(meta.get("why"))
-    return Diagram(
+    why = _read_why(data)
+    diagram = Diagram(
         title=str(meta.get("description") or name),
         wrong=bool(why),
         processes=_strings_in(meta.get("processes")),
@@ -339,8 +344,19 @@ def diagram_from_itf(data: dict[str, Any], name: str) -> Diagram:
         first=list(frames[0].values.items()) if frames else (),
         steps=mark_failure(steps) if why else steps,
         loop=loop,
-        why=why,
+        why=list_stored_failures(data),
     )
+    diagram.mark_steps({number for number, state in enumerate(states) if _read_why(state)})
+    return diagram
+
+
+def list_stored_failures(data: dict[str, Any]) -> list[str]:
+    """The lines about the failure at the end of an ITF object, and those in earlier states."""
+    return [line for part in (data, *data["states"]) for line in _read_why(part)]
+
+
+def _read_why(part: dict[str, Any]) -> list[str]:
+    return _strings_in(as_dict(part.get("#meta")).get("why"))
 
 
 def _read_event(number: int, step: StepDescription, state: dict[str, Any]) -> TraceEvent:

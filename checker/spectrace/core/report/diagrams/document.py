@@ -12,6 +12,7 @@ from typing import Any
 
 import msgspec
 
+from spectrace.core.base.command_result import CommandResult
 from spectrace.core.report.diagrams.layout import LINE_HEIGHT
 from spectrace.core.report.diagrams.text import Line, escape_markup, render_line
 
@@ -94,17 +95,29 @@ def render_header(
     is_failure: bool = False,
     reason: Sequence[str] = (),
     others: Iterable[Sequence[str]] = (),
+    result: CommandResult | None = None,
+    unfolds: bool = False,
 ) -> Iterator[str]:
     """Renders the top of a page, which stays in view: the verdict and the reason for it.
 
     others: further failures, which are folded to their first line.
+    result: what the page is about. Its exit code, its omissions and its text are added here, so
+        that no page says less than the terminal.
+    unfolds: show that text at once, since nothing else gives the verdict in full.
     """
+    unchecked = []
+    if result is not None:
+        is_failure = is_failure or bool(result.exit)
+        unchecked = result.format_not_checked(verbose=True)
+        if result.blocking:
+            reason, unchecked = [*unchecked, *reason], []
     yield f"<header><h1>{escape_markup(title)}</h1>"
     if claim:
         css_class = "claim bad" if is_failure else "claim"
         yield f'<p class="{css_class}">{escape_markup(claim)}</p>'
-    if spans := [f"<span>{escape_markup(fact)}</span>" for fact in facts]:
-        yield f'<p class="d">{" · ".join(spans)}</p>'
+    for row in (facts, unchecked):
+        if spans := [f"<span>{escape_markup(fact)}</span>" for fact in row]:
+            yield f'<p class="d">{" · ".join(spans)}</p>'
     if text := "\n".join(map(escape_markup, reason)):
         text = f'<div class="long">{text}</div>' if len(reason) > LONG_REASON else text
         yield f'<div class="why">{text}</div>'
@@ -112,6 +125,10 @@ def render_header(
         text = "\n".join(map(escape_markup, lines))
         yield f'<details><summary class="b x">{escape_markup(headline)}</summary>'
         yield f'<div class="why">{text}</div></details>'
+    if result is not None:
+        text = "\n".join(map(escape_markup, result.lines()))
+        yield f'<details id="printed"{" open" * unfolds}><summary class="d">as text</summary>'
+        yield f'<div class="text">{text}</div></details>'
     yield "</header>"
 
 

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
+from spectrace.core.base.command_result import CommandResult
 from spectrace.core.report.diagrams.document import (
     html_document,
     print_css,
@@ -174,7 +175,7 @@ class Chart:
                 yield f'<path class="lane" d="M{x:g} 18V{CHART_TOP - 2}"/>'
 
 
-def render_timeline_html(timeline: Timeline) -> str:
+def render_timeline_html(timeline: Timeline, result: CommandResult | None = None) -> str:
     """Renders a page that opens at the end of the linearization (see history.js)."""
     chart = Chart(timeline)
     width = chart.right + MARGIN - chart.left
@@ -187,6 +188,7 @@ def render_timeline_html(timeline: Timeline) -> str:
             claim=timeline.claim,
             is_failure=bool(timeline.why),
             reason=timeline.why,
+            result=result,
         ),
         '<main tabindex="0"><div class="chart">',
         f'<svg class="names" width="{chart.left:g}" height="{chart.height}">',
@@ -222,8 +224,3 @@ def render_timeline_svg(timeline: Timeline) -> str:
     width = round(max(chart.right, MARGIN + columns * CHAR_WIDTH) + MARGIN)
     height = reason_top + LINE_HEIGHT * len(reason)
     return svg_document(width, height, timeline.title, elements, read_asset("history.css"))
-
-
-def render_timeline(timeline: Timeline, form: str) -> str:
-    """Renders a timeline as "html" or "svg"."""
-    return render_timeline_html(timeline) if form == "html" else render_timeline_svg(timeline)

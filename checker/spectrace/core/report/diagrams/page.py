@@ -10,11 +10,11 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Iterator
-from html import escape
 from itertools import takewhile
 from operator import eq
 from typing import Any
 
+from spectrace.core.base.command_result import CommandResult
 from spectrace.core.report.changes import (
     LOOP_HEADING,
     REMOVED,
@@ -44,7 +44,7 @@ TOOLS = """<nav>
 <input id="search" type="search" placeholder="search (/)" aria-label="search the steps"></nav>"""
 
 
-def render_html(diagram: Diagram) -> str:
+def render_html(diagram: Diagram, result: CommandResult | None = None) -> str:
     """Renders the page. It opens at a failure, or at the first state if its values are marked."""
     layout = Overview(diagram, TABLE_WIDTH)
     facts = list(diagram.facts)
@@ -59,6 +59,8 @@ def render_html(diagram: Diagram) -> str:
             is_failure=diagram.wrong or diagram.is_alarming,
             reason=diagram.why,
             others=diagram.others,
+            result=result,
+            unfolds=not (layout.rows or diagram.why),
         ),
     ]
     if layout.rows:
@@ -73,7 +75,7 @@ def _render_panel(diagram: Diagram) -> Iterator[str]:
     """Renders a switch for each variable, and the details of all steps, of which one is shown."""
     yield '<aside id="panel" tabindex="0"><details id="variables"><summary>variables (v)</summary>'
     for name in dict.fromkeys(map(diagram.find_variable, diagram.list_locations())):
-        box = f'<input type="checkbox" checked value="{escape(escape_invisible(name))}">'
+        box = f'<input type="checkbox" checked value="{escape_markup(name, is_key=True)}">'
         yield f"<label>{box}{escape_markup(name)}</label>"
     yield f'</details><div class="detail"><h2>{escape_markup(diagram.begin)}</h2>'
     for path, value in diagram.summarise_first():  # on the screen, the state below shows them
@@ -88,7 +90,7 @@ def _render_panel(diagram: Diagram) -> Iterator[str]:
 
 
 def _render_effect(diagram: Diagram, effect: Effect, tag: str, css_class: str = "") -> str:
-    variable = escape(escape_invisible(diagram.find_variable(effect.location)))
+    variable = escape_markup(diagram.find_variable(effect.location), is_key=True)
     attributes = f'data-v="{variable}"' + (f' class="{css_class}"' if css_class else "")
     return f"<{tag} {attributes}>{render_line(shorten(effect.line), 'span')}</{tag}>"
 

@@ -35,9 +35,13 @@ def isolate_rtl(text: str) -> str:
     return f"\u2068{text}\u2069" if RIGHT_TO_LEFT.search(text) else text
 
 
-def escape_markup(text: str) -> str:
-    """Escapes text for HTML and SVG. Isolates become references, which `escape_controls` keeps."""
-    markup = escape(isolate_rtl(escape_invisible(text)))
+def escape_markup(text: str, is_key: bool = False) -> str:
+    """Escapes text for HTML and SVG. Isolates become references, which `escape_controls` keeps.
+
+    is_key: a script compares it with its data, so it gets no isolates.
+    """
+    text = escape_invisible(text)
+    markup = escape(text if is_key else isolate_rtl(text))
     return markup.replace("\u2068", "&#x2068;").replace("\u2069", "&#x2069;")
 
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
+from spectrace.core.base.command_result import CommandResult
 from spectrace.core.tla.semantics.model import Action
 
 
@@ -47,8 +48,10 @@ class ActionCoverage:
         place = {"file": location.source.name, "line": location.span.line}
         return {"kind": "action", "action": name, **place, "text": name}
 
-    def draw(self) -> str:
+    def draw(self, result: CommandResult | None = None) -> str:
         from spectrace.core.report.diagrams.diagram import Diagram
         from spectrace.core.report.diagrams.page import render_html
 
-        return render_html(Diagram(self._title, facts=[line.strip() for line in self.lines()]))
+        return render_html(
+            Diagram(self._title, facts=[line.strip() for line in self.lines()]), result
+        )
