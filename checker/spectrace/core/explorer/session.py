@@ -551,8 +551,9 @@ class Explorer:
     def _encode_trace(self) -> dict[str, Any]:
         document = self._shown.itf()
         meta = {**self._origin, **document["#meta"]}  # readers look for the origin at the start
-        meta["why"] = _format_failures([x for x in self.properties if x.is_failure])
-        for failure in self._list_failures():
+        failures = self._list_failures()
+        meta["why"] = _format_failures([x for x in failures if x.step is None])
+        for failure in failures:
             if failure.step is not None:
                 state = document["states"][failure.step].setdefault("#meta", {})
                 state["why"] = [*state.get("why", ()), *_format_failures([failure])]

@@ -20,6 +20,7 @@ from spectrace.core.base.command_result import embed_page
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.errors import UsageError
 from spectrace.core.engines.results import State
+from spectrace.core.models.machine import ModelError
 from spectrace.core.models.presenter import Presenter
 from spectrace.core.models.search import Path, search_breadth_first
 from spectrace.core.report.diagrams.state_graph import FORMATS
@@ -121,6 +122,11 @@ class ExploredGraph:
         """
         properties = [p for p in self.machine.properties if p.kind in kinds]
         violated = [p.name for p in properties if not p.holds(before, state, level)]
+        for claim in self.machine.refinements if {"initial", "step"} & set(kinds) else ():
+            try:
+                violated += [] if claim.holds(before, state, level) else [claim.name]
+            except ModelError as error:
+                violated.append(f"{claim.name} ({error.message})")
         return f"violates {', '.join(dict.fromkeys(violated))}" if violated else ""
 
     def _shortest_path_to_violation(self) -> set[EdgeId]:
@@ -165,7 +171,17 @@ class ExploredGraph:
             edge.wrong = edge.wrong or violation
             edge.marked = edge.marked or step in path
         merged = len(states) if merge else 0
-        return GraphDrawing(self.presenter.title, nodes, list(edges.values()), merged, self.checked)
+        title, steps = self.presenter.title, list(edges.values())
+        return GraphDrawing(title, nodes, steps, merged, self.checked, self._list_caveats())
+
+    def _list_caveats(self) -> list[str]:
+        """What `check` would decide or mention, and the graph does not show."""
+        presenter = self.presenter
+        names = [*self.machine.liveness, *(x.subject for x in presenter.omissions)]
+        names += [p.name for p in self.machine.properties if p.kind == "reachable"]
+        names += [f"the fairness of {name}" for name in presenter.list_fair_refinements()]
+        caveats = [f"the graph is {presenter.caveat}"] if presenter.caveat else []
+        return [f"not checked here: {', '.join(names)}", *caveats] if names else caveats
 
     def _merge_states(self, states: list[State]) -> list[int]:
         """For each state, the number of the node that it is merged into."""

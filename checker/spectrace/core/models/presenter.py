@@ -82,6 +82,10 @@ class Presenter(ABC):
         """The file and line of an action, if several can have the same name."""
         return ""
 
+    def list_fair_refinements(self) -> list[str]:
+        """The refinements that ask for fairness too, unless the machine's `liveness` has them."""
+        return []
+
     # ── traces ──
 
     @abstractmethod

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
+
+from spectrace.core.base.escaping import one_line
 
 RED = ", color=red, fontcolor=red"
 
@@ -62,6 +65,13 @@ class GraphDrawing:
     """The number of states if some were merged, else 0."""
     checked: bool = True
     """Whether the properties were checked everywhere."""
+    caveats: Sequence[str] = ()
+
+    @property
+    def violations(self) -> list[str]:
+        """What is marked anywhere in the graph."""
+        parts: list[GraphNode | GraphEdge] = [*self.nodes, *self.edges]
+        return list(dict.fromkeys(part.wrong for part in parts if part.wrong))
 
     @property
     def notes(self) -> list[str]:
@@ -75,7 +85,7 @@ class GraphDrawing:
             )
         if not self.checked:
             notes.append("checking the properties took too long, so violations may be unmarked")
-        return notes
+        return [*notes, *self.caveats]
 
     def dot(self) -> str:
         """Renders the graph for Graphviz."""
@@ -83,7 +93,7 @@ class GraphDrawing:
             f"digraph {_quote(self.name.partition(' · ')[0])} {{",
             "  node [shape=box, fontname=monospace];",
             "  edge [fontname=monospace];",
-            *(f"  // {note}" for note in self.notes),
+            *(f"  // {one_line(note)}" for note in self.notes),
         ]
         for n, node in enumerate(self.nodes):
             label = _quote("\n".join(node_lines(node)))

@@ -83,6 +83,11 @@ class SpecPresenter(Presenter):
     def locate(self, action: Action) -> str:
         return PurePath(self.instance.model.place(action.origin)).name
 
+    def list_fair_refinements(self) -> list[str]:
+        asked = {x.name for x in (*self.machine.properties, *self.machine.refinements)}
+        claims = (x for x in self.instance.model.refinements if x.name in asked)
+        return [x.name for x in claims if any(action.fair for action in x.spec.actions)]
+
     # ── traces ──
 
     def export_state(self, state: State) -> State:

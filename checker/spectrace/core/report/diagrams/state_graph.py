@@ -52,7 +52,9 @@ def render_graph_html(drawing: GraphDrawing) -> str:
     height = round(layout.height)
     size = f'width="{width}" height="{height}" viewBox="0 0 {width} {height}"'
     body = [
-        *render_header(drawing.name, drawing.notes),
+        *render_header(
+            drawing.name, drawing.notes, claim="; ".join(drawing.violations), is_failure=True
+        ),
         f'<main tabindex="0"><svg id="graph" {size} role="img" aria-label="states">',
         *_draw_graph(layout),
         "</svg></main>",
