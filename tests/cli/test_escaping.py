@@ -12,6 +12,8 @@ from called import Command
 
 import spectrace
 from spectrace.core.base.escaping import quote_line
+from spectrace.core.base.styled_text import Text
+from spectrace.core.report.text.terminal import wrap_lines
 
 BAD = "\x1b[2J\x9b\x07\u202e"
 RAW = re.compile("\x1b\\[2J|[\x9b\x07\u202e]")
@@ -33,6 +35,15 @@ action Set
     on := true
 
 invariant Off: not on  # {BAD}
+"""
+STOCK = """protocol stock
+sort Order
+var held: set[Order] = {}
+action Hold(o: Order)
+    require o not in held
+    held += {o}
+invariant Few: len(held) < 2 or held == {}
+instance two: Order = 2
 """
 PROGRAM = f"input(); print({BAD!a}, flush=True); input()"
 FILES = {
@@ -58,6 +69,10 @@ FILES = {
     ),
     "trace.itf.json": json.dumps({"vars": [BAD], "states": [{BAD: 1}, {BAD: BAD}]}),
     "program.py": PROGRAM,
+    "stock.spec": STOCK,
+    "stock.txt": '[names]\no = "Order = o"\n[[event]]\nwhen = "true"\ndo = "Hold"',
+    "again.log": "\n".join([json.dumps({"o": BAD})] * 2),
+    "many.log": "\n".join(json.dumps({"o": BAD + x}) for x in "ab"),
 }
 COMMANDS = [
     "check M.tla --engine python",
@@ -80,6 +95,8 @@ COMMANDS = [
     "validate M.tla twice.log",
     "validate M.tla table.log --config Loose.cfg",
     "validate M.tla field.log --binding binding.toml.txt",
+    "validate stock.spec again.log --binding stock.txt",
+    "validate stock.spec many.log --binding stock.txt",
     "new --binding field.log",
     "new --binding value.log --spec M.tla -o out",
     "extract rules.txt text.log",
@@ -113,6 +130,39 @@ def test_a_line_break_in_a_name_begins_no_line(cli: Command, command: str) -> No
         Path(name).write_text(text.replace("\\u001b", "\\nholds") + "\n", encoding="utf-8")
     outcome = cli(*command.split())
     assert not re.search("^ *holds", outcome.out + outcome.err, re.MULTILINE)
+
+
+def test_a_line_break_begins_no_line_in_the_library() -> None:
+    name = "a\n::error::b"
+    Path("again.log").write_text(f"{json.dumps({'o': name})}\n" * 2)
+    result = spectrace.validate("stock.spec", "again.log", binding="stock.txt")
+    assert (result.verdict, result.exit) == ("reject", 14)
+    watcher = spectrace.watch("stock.spec")
+    watcher.did("Hold", o=name)
+    with pytest.raises(spectrace.Error) as raised:
+        watcher.did("Hold", o=name)
+    for text in map(str, (result, raised.value, watcher.seen)):
+        assert "a\\n::error::b" in text and "\n::" not in text
+
+
+def test_wrapping_begins_no_line_with_a_command() -> None:
+    for length in range(1, 60):
+        line = Text(f"{'x' * length} is, ::error::b and so on" + " and on" * 9)
+        parts = [part.plain.lstrip() for part in wrap_lines([line], 40)]
+        assert " ".join(parts) == line.plain and len(parts) > 1
+        assert not any(part.startswith("::") for part in parts)
+
+
+def test_a_value_is_no_link_and_no_annotation(cli: Command) -> None:
+    value = "\\\\[open](1)\u2028::error::b"
+    Path("M.tla").write_text(MODULE.replace(BAD, value), encoding="utf-8")
+    outcome = cli("test", "M.tla", "--sarif", "out.sarif", "--github")
+    assert outcome.code == 12
+    assert sum(line.startswith("::") for line in outcome.out.splitlines()) == 1
+    (result,) = json.loads(Path("out.sarif").read_text())["runs"][0]["results"]
+    text = result["message"]["text"]
+    assert "[" not in re.sub(r"\\.", "", text)
+    assert "\\\\[open](1)" in re.sub(r"\\(.)", r"\1", text)
 
 
 def test_a_coloured_report_escapes_them(cli: Command, monkeypatch: pytest.MonkeyPatch) -> None:

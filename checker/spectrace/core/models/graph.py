@@ -177,8 +177,10 @@ class ExploredGraph:
     def _list_caveats(self) -> list[str]:
         """What `check` would decide or mention, and the graph does not show."""
         presenter = self.presenter
-        names = [*self.machine.liveness, *(x.subject for x in presenter.omissions)]
-        names += [p.name for p in self.machine.properties if p.kind == "reachable"]
+        asked = (*self.machine.properties, *self.machine.refinements)
+        checked = {p.name for p in asked if p.kind != "reachable"} - self.machine.liveness.keys()
+        names = [name for name in dict.fromkeys(presenter.list_stated()) if name not in checked]
+        names += [x.subject for x in presenter.omissions]
         names += [f"the fairness of {name}" for name in presenter.list_fair_refinements()]
         caveats = [f"the graph is {presenter.caveat}"] if presenter.caveat else []
         return [f"not checked here: {', '.join(names)}", *caveats] if names else caveats

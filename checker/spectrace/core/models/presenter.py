@@ -74,6 +74,10 @@ class Presenter(ABC):
     omissions: Sequence[NotChecked] = ()
     """The parts of the files that no step depends on, which reports list as not checked."""
 
+    def list_stated(self) -> list[str]:
+        """The properties that the user has written, even if the machine lacks some of them."""
+        return [*(x.name for x in self.machine.properties), *self.machine.liveness]
+
     @abstractmethod
     def list_files(self) -> list[str]:
         """The names of the files from which the model was read."""

@@ -80,6 +80,12 @@ class SpecPresenter(Presenter):
         others = (*model.source.imported, *(x.source for x in model.dependencies))
         return [self.file, *(source.name for source in others)]
 
+    def list_stated(self) -> list[str]:
+        model = self.instance.model
+        return [
+            x.name for group in (model.properties, model.temporal, model.refinements) for x in group
+        ]
+
     def locate(self, action: Action) -> str:
         return PurePath(self.instance.model.place(action.origin)).name
 
