@@ -70,7 +70,7 @@ FILES = {
     "trace.itf.json": json.dumps({"vars": [BAD], "states": [{BAD: 1}, {BAD: BAD}]}),
     "program.py": PROGRAM,
     "stock.spec": STOCK,
-    "stock.txt": '[names]\no = "Order = o"\n[[event]]\nwhen = "true"\ndo = "Hold"',
+    "stock.txt": '[sizes]\nOrder = { from = "o" }\n[names]\no = "Order = o"\n[[event]]\nwhen = "true"\ndo = "Hold"',
     "again.log": "\n".join([json.dumps({"o": BAD})] * 2),
     "many.log": "\n".join(json.dumps({"o": BAD + x}) for x in "ab"),
 }
@@ -155,9 +155,9 @@ def test_wrapping_begins_no_line_with_a_command() -> None:
 
 def test_a_value_is_no_link_and_no_annotation(cli: Command) -> None:
     value = "\\\\[open](1)\u2028::error::b"
-    Path("M.tla").write_text(MODULE.replace(BAD, value), encoding="utf-8")
+    Path("M.tla").write_text(MODULE.replace(BAD, value, 1), encoding="utf-8")
     outcome = cli("test", "M.tla", "--sarif", "out.sarif", "--github")
-    assert outcome.code == 12
+    assert outcome.code == 1 and "violates Inv" in outcome.out
     assert sum(line.startswith("::") for line in outcome.out.splitlines()) == 1
     (result,) = json.loads(Path("out.sarif").read_text())["runs"][0]["results"]
     text = result["message"]["text"]

@@ -42,7 +42,7 @@ Ends == <>(x = 9)
 """
 DRIVER = """from spectrace.testing import Driver, action
 
-class CounterDriver(Driver, spec="plain.spec"):
+class CounterDriver(Driver, spec="{spec}"):
     def setup(self):
         self.x = 0
 
@@ -51,7 +51,7 @@ class CounterDriver(Driver, spec="plain.spec"):
         self.x += {step}
 
     def observe(self):
-        return {observed}
+        return {{"x": self.x}}
 """
 SCENARIOS = """scenario fine
     Step
@@ -101,6 +101,7 @@ FILES = {
     "error.spec": f"{STOPS}invariant Ratio: 4 // (2 - x) != 7\n",
     "gap.spec": f"{STOPS}liveness Ends: eventually x == 4\ninstance one:\n    view x\n",
     "remark.spec": f"{STOPS}action Never\n    require x > 2 * x\n    x := 0\n",
+    "hidden.spec": f"{COUNTER}    y := not y\nterminal: true\nvar y: bool = false\n",
     "scenarios.spec": f"{STOPS}invariant Small: x < 2\n{SCENARIOS}",
     "M.tla": MODULE,
     "M.cfg": "SPECIFICATION Spec INVARIANT Small",
@@ -111,8 +112,8 @@ FILES = {
     "more.ndjson": format_lines(STEP, {**STEP, "watts": 40}),
     "stale.ndjson": format_lines(WRITE, {**READ, "result": 7}),
     "unread.ndjson": format_lines({**WRITE, "unless": 2}, READ),
-    "wrong.py": DRIVER.format(step=2, observed='{"x": self.x}'),
-    "blind.py": DRIVER.format(step=1, observed="{}"),
+    "wrong.py": DRIVER.format(spec="plain.spec", step=2),
+    "blind.py": DRIVER.format(spec="hidden.spec", step=1),
 }
 # A command, its exit code, and what both the terminal and the page must say.
 FAILURES = [
@@ -173,6 +174,7 @@ def list_red_steps(page: str) -> list[str]:
     return re.findall(r'<tr data-n="(\d+)" class="[^"]*wrong', page)
 
 
+@pytest.mark.slow
 def test_no_command_with_a_page_is_left_out() -> None:
     with_page = {name for name in COMMANDS if "html" in import_command(name).command.flags}
     assert with_page == {command.split()[0] for command, _, _ in FAILURES}
