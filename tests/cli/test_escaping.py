@@ -145,6 +145,20 @@ def test_a_line_break_begins_no_line_in_the_library() -> None:
         assert "a\\n::error::b" in text and "\n::" not in text
 
 
+def test_a_line_break_in_an_argument_begins_no_line(cli: Command) -> None:
+    name = "a\n::error::b"
+    Path(f"{name}.spec").write_text(SPEC.replace("not on", "off"), encoding="utf-8")
+    for code, *words in [
+        (2, "check", f"{name}.spec"),
+        (2, "check", f"{name}.spec", "--brief"),
+        (1, "test", f"{name}.spec"),
+        (1, "validate", "stock.spec", name, "--binding", "stock.txt"),
+    ]:
+        outcome = cli(*words)
+        text = outcome.out + outcome.err
+        assert outcome.code == code and "a\\n::error" in text and not re.search("\n *::", text)
+
+
 def test_wrapping_begins_no_line_with_a_command() -> None:
     for length in range(1, 60):
         line = Text(f"{'x' * length} is, ::error::b and so on" + " and on" * 9)

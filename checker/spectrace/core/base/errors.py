@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.base.escaping import printable, quote_line, shorten_lines
+from spectrace.core.base.escaping import one_line, printable, quote_line, shorten_lines
 from spectrace.core.base.exits import Error as Error
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.exits import UsageError as UsageError
@@ -156,7 +156,7 @@ class Diagnostic:
         line, carets = quote_line(line, self.span.column - 1, end)
         lines = [
             f"{self.severity}[{self.code}]: {self.message}",
-            f"{pad}--> {self.source.name}:{self.span.line}:{self.span.column}",
+            f"{pad}--> {one_line(self.source.name)}:{self.span.line}:{self.span.column}",
             f"{pad} |",
             f"{number} | {line}".rstrip(),
             f"{pad} | {carets}",

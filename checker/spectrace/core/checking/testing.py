@@ -285,7 +285,7 @@ def _record_error(case: Case, error: BaseException) -> None:
     failure = failure_from(error)
     case.status = "FAIL"
     case.refuted = isinstance(error, AuditError)
-    summary, *case.counterexample = failure.message.splitlines()
+    summary, *case.counterexample = failure.format_message().split("\n")
     case.problems = [f"{failure.place}: {summary}" if failure.place else summary]
     case.interrupted = isinstance(error, KeyboardInterrupt)
     if isinstance(error, STOPS):

@@ -46,12 +46,16 @@ class CommandFailure(CommandResult):
     def verdict(self) -> str:  # type: ignore[override]
         return "unknown" if self.kind in LIMIT_KINDS else "error"
 
+    def format_message(self) -> str:
+        """It may have several lines, but none begins within a quotation, or as a command to CI."""
+        return re.sub(r"`[^`]*`|\n[ \t]*::", lambda found: one_line(found[0]), self.message)
+
     def text(self) -> str:
         """The text for stderr."""
+        message = self.format_message()
         if self.diagnostics:
-            return "\n\n".join([*(d.render() for d in self.diagnostics), self.message]) + "\n"
+            return "\n\n".join([*(d.render() for d in self.diagnostics), message]) + "\n"
         hint = f"  hint: {self.hint}\n" if self.hint else ""
-        message = re.sub("`[^`]*`", lambda quoted: one_line(quoted[0]), self.message)
         return shorten_lines(f"{self.verdict}: {message}\n{self.marked}{hint}")
 
     def lines(self) -> list[str]:
@@ -64,7 +68,7 @@ class CommandFailure(CommandResult):
         lines = [
             f"{d.source.name}:{d.span.line}:{d.span.column}: {d.message}" for d in self.diagnostics
         ]
-        return fit_to_page([*lines, self.message])
+        return fit_to_page([one_line(line) for line in (*lines, self.message)])
 
     def data(self, brief: bool = False) -> dict[str, Any]:
         """The object that `--json` prints; with `brief`, only the first diagnostics."""
