@@ -6,6 +6,7 @@ import json
 import re
 import shlex
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from called import REPO, Command
@@ -13,6 +14,8 @@ from pictured import Page
 
 import spectrace
 from spectrace.cli import COMMANDS, import_command
+from spectrace.core.report.failures import failure_from
+from spectrace.experiments.sweeps import page as sweep_page
 
 pytestmark = pytest.mark.verdict
 TICKER = """protocol ticker
@@ -122,7 +125,7 @@ FAILURES = [
     ("scenario error.spec Step Step", 0, "Ratio has no value"),
     ("scenario plain.spec Step 'expect x == 3'", 12, "`x == 3` is false then"),
     ("scenario scenarios.spec", 12, "impossible: far"),
-    ("scenario scenarios.spec ", 12, "violated: Small is false after step 2"),
+    ("scenario scenarios.spec -v", 12, "violated: Small is false after step 2"),
     ("scenario M.tla Step Step", 0, "violated: Small"),
     ("scenario M.tla Step --config gap.cfg --strict", 20, "Watts"),
     ("check invariant.spec", 12, "violated: Small"),
@@ -150,6 +153,7 @@ FAILURES = [
     ("drive wrong.py", 14, "expected:"),
     ("drive blind.py --strict", 20, "exit code 20"),
 ]
+SLOW = re.compile(r"check (?!remark)|prove invariant")
 
 
 @pytest.fixture(autouse=True)
@@ -180,8 +184,13 @@ def test_no_command_with_a_page_is_left_out() -> None:
     assert with_page == {command.split()[0] for command, _, _ in FAILURES}
 
 
-@pytest.mark.mostly_slow(every=4)
-@pytest.mark.parametrize(("command", "code", "failure"), FAILURES, ids=[x[0] for x in FAILURES])
+@pytest.mark.parametrize(
+    ("command", "code", "failure"),
+    [
+        pytest.param(*case, id=case[0], marks=[pytest.mark.slow] if SLOW.match(case[0]) else [])
+        for case in FAILURES
+    ],
+)
 def test_a_page_shows_the_failure(cli: Command, command: str, code: int, failure: str) -> None:
     words = [RECORD if word == "RECORD" else word for word in shlex.split(command)]
     outcome = cli(*words, "--html", "page.html")
@@ -198,6 +207,27 @@ def test_a_pass_is_not_red_and_names_what_it_leaves_out() -> None:
     assert "Watts" in result.draw("svg")
     result.strict = True
     assert result.exit == 20 and "Watts" in result.draw("mermaid")
+
+
+def test_a_scenario_without_a_trace() -> None:
+    result = spectrace.scenario("plain.spec", ["...", "expect x == 4"], max_states=1)
+    assert (result.verdict, result.exit) == ("unknown", 20) and not result.pictured()
+    assert "unknown" in read_header(result.html()) and 'class="claim bad"' in result.html()
+
+
+def test_the_page_of_an_error_has_its_hint() -> None:
+    page = failure_from(spectrace.UsageError("no such step", "try <Step>")).html()
+    assert "hint: try &lt;Step&gt;" in page and 'class="claim bad"' in page
+
+
+def test_the_page_of_a_sweep(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(sweep_page, "draw", lambda *_: b"<svg/>")  # Matplotlib is slow to import
+    text = "<b>\u202e"
+    plot = SimpleNamespace(title=text)
+    plan = SimpleNamespace(title=text, about=text, text=f"{text}\nnext", plots=[plot])
+    results = sweep_page.render_results(plan, [plot], [(text, [[text], [text]])], [text])
+    page = sweep_page.render_page(plan, results, {"versions": [text], "machine": [text]})
+    assert "<b>" not in page and "\u202e" not in page and "&lt;b&gt;\\u202e\nnext" in page
 
 
 def test_a_scenario_marks_the_step_that_fails() -> None:

@@ -161,7 +161,7 @@ class SpecReasons(Reasons):
     def _list_reasons(self, n: RejectionNote) -> Iterator[tuple[str, ...]]:
         reasons = super()._list_reasons(n)
         if n.kind == "property" and not n.what.violation.error:
-            yield *next(reasons), *self._explain_property(n)
+            yield *next(reasons), *filter(None, [self._explain_property(n)])
         yield from reasons
 
     def _describe_note(self, n: RejectionNote) -> Iterator[str]:
@@ -252,7 +252,7 @@ class SpecReasons(Reasons):
     def _read_names(self) -> Env:
         return self.search.rules.phrase_reader.readable_env(self.event)
 
-    def _explain_property(self, n: RejectionNote) -> list[str]:
+    def _explain_property(self, n: RejectionNote) -> str:
         """Returns a further line with the false parts of a property, and their values."""
         with _if_quick():
             violation, before = n.what
@@ -263,8 +263,8 @@ class SpecReasons(Reasons):
             else:
                 reason = self.explainer.condition(*next(self._list_conditions(n)))
             claims = ", and ".join(leaf.claim for leaf in reason.leaves())
-            return [f"  {claims}, as {_format_values(reason)}".removesuffix(", as ")]
-        return []
+            return f"  {claims}, as {_format_values(reason)}".removesuffix(", as ")
+        return ""
 
     def _list_conditions(self, n: RejectionNote) -> Iterator[tuple[ir.Expr, Env, EvaluationScope]]:
         """Yields the expressions on which a step has failed, with what they were evaluated in."""
