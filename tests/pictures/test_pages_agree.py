@@ -125,7 +125,7 @@ FAILURES = [
     ("scenario error.spec Step Step", 0, "Ratio has no value"),
     ("scenario plain.spec Step 'expect x == 3'", 12, "`x == 3` is false then"),
     ("scenario scenarios.spec", 12, "impossible: far"),
-    ("scenario scenarios.spec -v", 12, "violated: Small is false after step 2"),
+    ("scenario scenarios.spec --strict", 12, "violated: Small is false after step 2"),
     ("scenario M.tla Step Step", 0, "violated: Small"),
     ("scenario M.tla Step --config gap.cfg --strict", 20, "Watts"),
     ("check invariant.spec", 12, "violated: Small"),
