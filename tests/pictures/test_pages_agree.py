@@ -209,6 +209,13 @@ def test_a_pass_is_not_red_and_names_what_it_leaves_out() -> None:
     assert result.exit == 20 and "Watts" in result.draw("mermaid")
 
 
+def test_an_accepted_record_is_not_red(cli: Command) -> None:
+    cli("run", "two_phase_commit", "--simulate", "--duration", "1s", "--record", "run.ndjson")
+    outcome = cli("validate", "two_phase_commit", "run.ndjson", "--html", "-")
+    assert outcome.code == 0 and "ACCEPT" in outcome.err
+    assert "accept" in read_header(outcome.out) and "claim bad" not in outcome.out
+
+
 def test_a_scenario_without_a_trace() -> None:
     result = spectrace.scenario("plain.spec", ["...", "expect x == 4"], max_states=1)
     assert (result.verdict, result.exit) == ("unknown", 20) and not result.pictured()

@@ -307,8 +307,7 @@ class TlaReasons(Reasons):
         return super().reads_as(e, kind) if has_rules else self.name_steps(e, kind)
 
     def _list_reasons(self, n: RejectionNote) -> Iterator[tuple[str, ...]]:
-        if lines := (*self._describe_note(n), *self._explain(n)):
-            yield lines
+        yield *self._describe_note(n), *self._explain(n)
 
     def _explain(self, n: RejectionNote) -> Iterator[str]:
         """Yields the lines that say why a step is disabled, or a property or condition false."""

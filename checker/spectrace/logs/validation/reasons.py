@@ -136,7 +136,7 @@ class Reasons(ABC):
         reasons: dict[tuple[str, ...], None] = {}
         for n in sorted(notes, key=lambda n: RANK.index(n.kind)):
             with suppress(UsageError, TooManyOpenValues):
-                reasons |= dict.fromkeys(self._list_reasons(n))
+                reasons |= dict.fromkeys(filter(None, self._list_reasons(n)))
             if len(reasons) >= limit:
                 break
         return [line for reason in list(reasons)[:limit] for line in reason][:MAX_LINES]
