@@ -571,7 +571,12 @@ class Explorer:
     def _encode_trace(self) -> dict[str, Any]:
         document = self._shown.itf()
         meta = {**self._origin, **document["#meta"]}  # readers look for the origin at the start
-        meta["why"] = _format_failures([x for x in self.properties if x.is_failure])
+        failures = self._list_failures()
+        meta["why"] = _format_failures([x for x in failures if x.step is None])
+        for failure in failures:
+            if failure.step is not None:
+                state = document["states"][failure.step].setdefault("#meta", {})
+                state["why"] = [*state.get("why", ()), *_format_failures([failure])]
         if self._origin:
             meta[BEGIN] = self.begin
         if reported := self._reported.get(tuple(self.choices)):

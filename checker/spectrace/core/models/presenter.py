@@ -21,6 +21,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Protocol
 
+from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.engines import results
@@ -43,7 +44,7 @@ class Coverage(Protocol):
     def never_taken(self) -> list[str]: ...
     def lines(self) -> list[str]: ...
     def data(self) -> dict[str, Any]: ...
-    def draw(self) -> str: ...
+    def draw(self, result: CommandResult | None = None) -> str: ...
 
 
 class ShownTrace(Protocol):
@@ -72,6 +73,10 @@ class Presenter(ABC):
     """What a verdict on this model is for, if that is not what the user may take it for."""
     omissions: Sequence[NotChecked] = ()
     """The parts of the files that no step depends on, which reports list as not checked."""
+
+    def list_stated(self) -> list[str]:
+        """The properties that the user has written, even if the machine lacks some of them."""
+        return [*(x.name for x in self.machine.properties), *self.machine.liveness]
 
     @abstractmethod
     def list_files(self) -> list[str]:
