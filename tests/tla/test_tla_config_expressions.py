@@ -112,6 +112,8 @@ def test_random_entries_have_the_values_that_python_computes(seed, tmp_path):
         ("A = {a, b}  B = [leader |-> a, spare |-> c]", "B.leader \\in A /\\ B.spare \\notin A"),
         ("A = {a} \\cup {b}  B = a :> 1 @@ b :> 2", "DOMAIN B = A"),
         ("A = 1..2  A = {3}  B = {3}  B = 1..2", "A = {3} /\\ B = {1, 2}"),
+        ("A <- 1..2  A = 5  B <- Max  B <- {Max}", "A = {1, 2} /\\ B = {7}"),
+        ("A = IN  B = <<Any, Head, Int>>", 'A \\notin B[3] /\\ 1 \\in B[3] /\\ B[1] # "k"'),
         ("A <- 1..2  B = 0  Max = B + 1", "A = {1, 2} /\\ Max = 1"),
         ("A = 0  B = 0  Twice(1) = <<1>>  Twice(2) = 2..3", "Twice(1)[1] + 1 \\in Twice(2)"),
         ("A = 1..2  + <- Minus  B = 0", "5 + 1 = 4"),
@@ -137,6 +139,8 @@ def test_meaning_of_entries(entries, claim, tmp_path):
         ("A = {1, 2", "never closed", 14),
         ("A = [1,2]", "not complete", 14),
         ("A =  Max = 1", "expected a name", 19),
+        ("A = {INIT, RUN}", "expected a value, but found `INIT`", 15),
+        ("A = 2 # Max", "after `#`", 18),
         ("A =", "expected a value", 12),
         ("A = 1 VIEW <<x>>", "expected a name", 21),
         ("A = 1 VIEW x + 1", "expected a keyword", 23),
@@ -204,6 +208,22 @@ def test_the_files_for_tlc_have_no_expression_in_their_configuration(tmp_path):
     config = f"{BEHAVIOR}INVARIANT TypeOK Meets CONSTANT Node = {{a, b}} Quorum = SUBSET Node"
     assert spectrace.prove(write(tmp_path, TOKENS, config), write=True).exit == 0
     assert "Quorum <- Value" in (tmp_path / "Test_inductive.cfg").read_text()
+    assert spectrace.check(tmp_path / "Test_inductive.tla", engine="python").exit == 0
+
+
+def test_a_table_of_expressions_gives_no_files_for_tlc(tmp_path):
+    body = f"CONSTANT N, Limit(_)\n{STILL}Inv == x \\in Limit(1)"
+    path = write(tmp_path, body, f"{BEHAVIOR}INVARIANT Inv CONSTANT N = 2 Limit(1) = 0..N")
+    assert spectrace.prove(path, write=True).exit == 0
+    assert not (tmp_path / "Test_inductive.cfg").exists()
+
+
+@pytest.mark.verdict
+def test_a_proof_reads_back_what_it_has_stated(tmp_path):
+    body = f"CONSTANT N, S\n{STILL}Inv == x = 0 /\\ N \\in S"
+    path = write(tmp_path, body, f"{BEHAVIOR}INVARIANT Inv CONSTANT N = 2 S <- {{N}}")
+    result = spectrace.prove(path, write=True)
+    assert result.exit == 0 and "fixed: S <- {N}" in " ".join(str(result).split())
     assert spectrace.check(tmp_path / "Test_inductive.tla", engine="python").exit == 0
 
 

@@ -692,7 +692,7 @@ class Attempt:
         except Unprintable:
             result.warnings.append(
                 "nothing is written for TLC: define the initial predicate, the next-state action "
-                "and each invariant by a name of its own in this module"
+                "and each invariant or replaced operator by a name of its own in this module"
             )
         except UsageError as error:  # the proof and its lemmas do not depend on these files
             result.warnings.append(f"the files for TLC are not written: {error.text}")

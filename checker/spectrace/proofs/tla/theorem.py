@@ -56,7 +56,8 @@ class Theorem:
             yield f"arbitrary: {', '.join(names)} ({kind})"
         fixed = [f"{name} = {truncate(value, MAX_SHOWN)}" for name, value in self.fixed.items()]
         if fixed or self.overrides:
-            yield f"fixed: {', '.join(fixed + self.overrides)}"
+            overrides = [re.sub(r"\s*\n\s*", " ", text) for text in self.overrides]
+            yield f"fixed: {', '.join(fixed + overrides)}"
         assumptions, conditions = self.assumptions, self.conditions
         if assumptions[1:] and len(" ".join(assumptions).split()) > MAX_WORDS and not verbose:
             assumptions = [f"{len(assumptions)} conditions of ASSUME (see -v)"]

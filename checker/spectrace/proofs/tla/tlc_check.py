@@ -77,7 +77,7 @@ def write_check(
     has_lemmas: `Spec_lemmas.tla` exists, so the written module extends that instead of `Spec`.
 
     Raises UsageError for a file that is edited or not ours, and Unprintable if the text
-    for `Init`, `Next` or an invariant cannot be recovered.
+    for `Init`, `Next`, an invariant or a constant cannot be recovered.
     """
     writer = _CheckWriter(bridge, theorem)
     files = writer.build(model, found, has_lemmas)
@@ -342,8 +342,10 @@ class _CheckWriter:
 
     def _format_for_tlc(self, entry: Assignment) -> str:
         """Returns the text of an entry. TLC reads no expression, so that gets a definition."""
-        if not isinstance(entry.value, Inline) or entry.arguments:
+        if not isinstance(entry.value, Inline):
             return format_assignment(entry)
+        if entry.arguments:  # `<-` takes none
+            raise Unprintable
         module = f"[{entry.module.text}]" if entry.module else ""
         name = self._define("Value", *entry.value.text.splitlines())
         return f"{entry.name.text} <-{module} {name}"

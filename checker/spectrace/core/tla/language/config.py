@@ -63,7 +63,12 @@ _KEYWORDS = frozenset([*_SINGLE, *_PLURALS, *_PLURALS.values(), "_POSSIBLE", *_U
 _TOKEN = re.compile(rf"\\\*.*|\(\*|{STRING}|<-|-?\w+|\\[a-zA-Z]+|[-+*/^%&|@<>:.#$?~]+|\S")
 _EMBEDDED = compile_on_use(r"^-{4,}\s*CONFIG\s+(\w+)\s*-{4,}\s*$(.*?)(?:^====|\Z)", re.M | re.S)
 _FORMULA_HINT = "a formula cannot stand here: define it in the module, and give its name"
-_VALUE_HINT = "an entry is `Name = value`, with any constant expression, or `Name <- Operator`"
+_VALUE_HINT = (
+    "write `Name = value` or `Name <- Operator`, as in `N = 3  Item = 1..N  Node = {a, b}`; "
+    "a comment begins with `\\*`"
+)
+# After a plain value, these are slips: `M =  N = 3`, `M = 2, N = 3`, or a comment as in Python.
+_SLIPS = ("=", "<-", ",", ";", "#", "//")
 _OPENING = re.compile(r"[(\[{⟨〈]|<<|^LET$")
 _CLOSING = re.compile(r"[)\]}⟩〉]|>>|^IN$")
 _OPERAND_END = re.compile(r'-?\w+|.*([)\]}⟩〉"]|>>)')
@@ -98,6 +103,7 @@ class Assignment:
     value: Term | Word | Inline
     """A term for a plain value, the name of the operator for `<-`, or else an expression."""
     arguments: tuple[Term, ...] = ()
+    has_arrow: bool = False
 
 
 @dataclass
@@ -149,7 +155,8 @@ def override_constant(config: Config, name: str, value: str) -> None:
 def format_assignment(entry: Assignment) -> str:
     arguments = f"({', '.join(map(_format_value, entry.arguments))})" if entry.arguments else ""
     module = f"[{entry.module.text}]" if entry.module else ""
-    if isinstance(entry.value, Word):
+    # After `=`, the N of `{N}` would be a model value.
+    if isinstance(entry.value, Word) or (isinstance(entry.value, Inline) and entry.has_arrow):
         return f"{entry.name.text} <-{module} {entry.value.text}"
     return f"{entry.name.text}{arguments} ={module} {_format_value(entry.value)}"
 
@@ -272,7 +279,9 @@ class _Parser:
     def parse_assignment(self) -> Assignment:
         name = self.parse_name()
         if self.accept("<-") or self.accept("←"):
-            return Assignment(name, self.parse_module(), self.parse_or_inline(self.parse_name))
+            return Assignment(
+                name, self.parse_module(), self.parse_or_inline(self.parse_name), has_arrow=True
+            )
         arguments = self.parse_values(")") if self.accept("(") else []
         if not self.accept("="):
             hint = suggest_name(name.text, sorted(_KEYWORDS)) or _VALUE_HINT
@@ -328,8 +337,7 @@ class _ExpressionParser(_Parser):
         try:
             with suppress(SpecErrors):
                 value = parse_plain()
-                # A slip such as `M =  N = 3` or `M = 2, N = 3` is reported as one in the entries.
-                if self.peek() in ("", "=", "<-", ","):
+                if self.peek() in ("", *_SLIPS):
                     rest += self.words[1:]
                     return value
             del self.config.atoms[plain:]
@@ -343,12 +351,16 @@ class _ExpressionParser(_Parser):
         TLA+ has no two operands in a row. So outside of brackets, a name after an operand begins
         the next entry, and so does an operator before `<-`.
         """
+        if self.peek() in _INFIX_WORDS:  # it can only be a model value
+            return [self.words.pop()]
         taken: list[Word] = []
         depth = 0
         is_complete = False
         while text := self.peek():
             following = self.words[-2].text
             if text in _KEYWORDS and not following.startswith(("|->", "↦", ":")):
+                if following in (",", "}"):
+                    raise self.expected("a value", f"`{text}` is a keyword of configurations")
                 break
             is_name = re.match(r"\w", text) and text not in _INFIX_WORDS
             if depth <= 0 and is_complete and (is_name or following in ("<-", "←")):
@@ -381,7 +393,8 @@ class _ExpressionParser(_Parser):
             # The parser may blame the definition that it has put around the expression.
             is_inside = (found.span.line, found.span.column) >= (start.line, start.column)
             place = Location(self.source, found.span) if is_inside else location
-            raise self.reject(Word("", place), found.message, found.hint) from None
+            # Its hints are for modules.
+            raise self.reject(Word("", place), found.message, _VALUE_HINT) from None
         # A bulleted list needs its columns.
         is_laid_out = len(lines) > 1 and re.search(r"/\\|\\/|\\land|\\lor|[∧∨]", code)
         text = f"\n{code}" if is_laid_out else " ".join(map(str.strip, code.split("\n")))

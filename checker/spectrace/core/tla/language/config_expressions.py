@@ -5,9 +5,10 @@ the further module that TLC needs. A name in it means the first of these:
 
 1. What the root module means by it.
 2. A model value of the configuration.
-3. An operator of a standard module, which the root module need not extend.
-4. A new model value, if it is an element of a set, a tuple or a record. Anywhere else an unknown
-   name is an error, so that a misspelled constant is not taken for a value.
+3. A new model value, if it is an element of a set, a tuple or a record, and not `Nat` or `Int`.
+4. An operator of a standard module, which the root module need not extend.
+
+Any other name is an error, so that a misspelled constant is not taken for a value.
 """
 
 from __future__ import annotations
@@ -54,6 +55,8 @@ class _ConfigResolver(ShadowingResolver):
             for module in _STANDARD_MODULES
             for name, builtin in builtins.exported_by(module).items()
         }
+        taken = {*root.symbols, "Nat", "Int"}
+        self.unclaimed = {symbol for name, symbol in standard.items() if name not in taken}
         plain = [entry for entry in config.assignments if isinstance(entry.value, Term)]
         terms = walk(entry.value for entry in plain if isinstance(entry.value, Term))
         names = {term.data for term in terms if term.kind is Kind.MODEL_VALUE}
@@ -77,7 +80,8 @@ class _ConfigResolver(ShadowingResolver):
         for element in elements:
             if not isinstance(element, syntax.Reference) or element.arguments or element.selectors:
                 continue
-            if element.name not in self.scope and element.name != "@":
+            known = self.scope.get(element.name)
+            if (known is None or known in self.unclaimed) and element.name != "@":
                 self.add(_define_model_value(element.name, element.location))
                 self.config.atoms.append(make(Kind.MODEL_VALUE, data=element.name))
 
@@ -90,10 +94,9 @@ class _ConfigResolver(ShadowingResolver):
 
     def explain_unknown(self, reference: syntax.Reference) -> SpecErrors:
         name = reference.name
-        if reference.arguments:
-            hint = suggest_name(name, self.scope) or "define it in the module, or extend its module"
-        else:
-            hint = suggest_name(name, self.scope) or f"for a model value, add `{name} = {name}`"
+        hint = suggest_name(name, self.scope) or (
+            "define it in the module; a model value is a word in a set or after `=`, without `-`"
+        )
         return errors.error(
             errors.CONFIGURATION, f"unknown name `{name}`", reference.location, hint
         )

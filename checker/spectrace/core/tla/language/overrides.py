@@ -67,7 +67,7 @@ def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Ove
     """Matches the configuration's `=` and `<-` entries with symbols. Raises SpecErrors."""
     overrides = Overrides()
     # `<-` wins over `=`, wherever it stands.
-    for assignment in sorted(config.assignments, key=lambda entry: isinstance(entry.value, Word)):
+    for assignment in sorted(config.assignments, key=lambda entry: entry.has_arrow):
         name = assignment.name
         value = assignment.value
         module = _find_module(assignment.module, loader) if assignment.module else root
@@ -104,6 +104,8 @@ def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Ove
             replacements[symbol] = _find_replacement(symbol, value, root)
         else:
             _check_arguments(symbol, assignment)
+            if assignment.has_arrow:  # an earlier entry may have given an operator
+                replacements.pop(symbol, None)
             table = replacements.setdefault(symbol, {})
             assert isinstance(table, dict)
             table[assignment.arguments] = value.definition if isinstance(value, Inline) else value

@@ -62,10 +62,11 @@ def parse_module(code: Code, *, any_numbers: bool = False) -> syntax.Module:
 def parse_expression(source: Source, part: str | None = None) -> Expression:
     """Parses a text that must be exactly one expression. Raises SpecErrors.
 
-    part: the text with blanks for its comments and for all that is before the expression.
+    part: for one in a configuration, the text with blanks for its comments and all before it.
     """
     text = blank_comments(source) if part is None else part
-    code = Code(source, text, "---- MODULE Expression ----\nValue ==\n", "\n====")
+    name = "Value" if part is None else "Configuration"  # which reports show
+    code = Code(source, text, f"---- MODULE Expression ----\n{name} ==\n", "\n====")
     tree = parse_tree(code)
     units = _Reader(code).read_module(tree).units
     has_rest = bool(code.data[tree.end_byte :].strip())

@@ -75,7 +75,7 @@ def work_ahead[T](work: Callable[[T], bool], items: Iterable[T], threads: int) -
         try:
             _helper.ask = ask
             # The caller meets a limit again, if it gets that far.
-            with suppress(_Dismissed, Error, MemoryError):
+            with suppress(_Dismissed, Error, MemoryError, RecursionError):
                 while not stops:
                     try:
                         number, item = pending.popleft()
