@@ -23,7 +23,8 @@ INTERNAL_NAME = re.compile(
     | \b(owed\ \d|last\ connection|lines\ followed:)""",
     re.VERBOSE,
 )
-QUOTED_RECORD = re.compile(r'(?m)^ *\{"n":\d+,.*')  # a line of the user's file, as it is
+# A line of the user's file, as it is, in the terminal or on a page.
+QUOTED_RECORD = re.compile(r'(?m)^ *\{("|&quot;)n\1:\d+,.*')
 
 
 def is_random(item: pytest.Item) -> bool:

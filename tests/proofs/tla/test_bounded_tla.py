@@ -4,7 +4,6 @@ from pathlib import Path
 from random import Random
 
 import pytest
-from skips import expect_failure
 from tiers import split_seeds
 
 import spectrace
@@ -85,11 +84,7 @@ def test_both_encodings_agree_with_the_search(seeds, monkeypatch):
         for estimate in (api.check_estimate, refuse):
             with monkeypatch.context() as patch:
                 patch.setattr(api, "check_estimate", estimate)
-                try:
-                    result = spectrace.prove(module, method="bmc", depth=DEPTH, audit=0.005)
-                except spectrace.UnsupportedError as error:  # a fold over numbers without a range
-                    assert estimate is refuse and "`sorted` of a set of int" in str(error)
-                    continue
+                result = spectrace.prove(module, method="bmc", depth=DEPTH, audit=0.005)
             text = f"{Path(module).read_text()}\n{result}"
             if trace is not None and len(trace) <= DEPTH:
                 assert result.verdict == "violated" and len(result.trace) == len(trace), text
@@ -97,7 +92,6 @@ def test_both_encodings_agree_with_the_search(seeds, monkeypatch):
                 assert result.verdict == "holds" or f"up to {DEPTH} steps" in str(result), text
 
 
-@expect_failure("a fold over numbers without a range", spectrace.UnsupportedError)
 def test_the_encoding_for_large_instances_folds_a_set_of_computed_numbers(monkeypatch):
     monkeypatch.setattr(api, "check_estimate", refuse)
     step = r" \/ ".join(f"({STEPS[i]})" for i in (1, 3, 5))
