@@ -52,7 +52,8 @@ def test_a_lasso_names_its_condition(tmp_path: Path, name: str, equals: str) -> 
         assert "steps 2 to 3 repeat forever" in text and "Arrives is false" in text
     assert run.diagram(title="").loop == 1
     assert "3  Turn\n     hand: 2 → 1" in str(spectrace.show(tmp_path / "lasso.json"))
-    assert "Arrives" not in str(run.back())
+    before, _, unchecked = str(run.back()).rpartition("\n")
+    assert "Arrives" not in before and unchecked == "not checked here: Arrives"
 
 
 def test_a_lasso_names_the_step_that_breaks_an_action(tmp_path: Path) -> None:

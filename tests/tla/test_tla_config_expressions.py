@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import random
+import sys
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -227,7 +229,9 @@ def test_a_proof_reads_back_what_it_has_stated(tmp_path):
     assert spectrace.check(tmp_path / "Test_inductive.tla", engine="python").exit == 0
 
 
-def test_a_deep_expression_is_refused():
+def test_a_deep_expression_is_refused(request):
+    request.addfinalizer(partial(sys.setrecursionlimit, sys.getrecursionlimit()))
+    sys.setrecursionlimit(1000)  # Python's default, which other tests raise
     source = Source("Test.cfg", f"CONSTANT A = f{'[1]' * 5000}")
     with pytest.raises(SpecErrors, match="too deeply"):
         parse_config(source)
