@@ -213,6 +213,15 @@ def test_the_files_for_tlc_have_no_expression_in_their_configuration(tmp_path):
     assert spectrace.check(tmp_path / "Test_inductive.tla", engine="python").exit == 0
 
 
+def test_the_files_for_tlc_keep_the_numbers_finite(tmp_path):
+    body = "CONSTANT N\nVARIABLE x\nInit == x = 0\nNext == x' \\in Nat\nInv == x >= 0\nTwo == 2"
+    path = write(tmp_path, body, f"{BEHAVIOR}INVARIANT Inv CONSTANT N = 2 Nat <- 0..3 Two = 3")
+    assert spectrace.prove(path, write=True).exit == 0
+    written = (tmp_path / "Test_inductive.cfg").read_text()
+    assert "Nat <- Value" in written and "Two = 3" in written
+    assert spectrace.check(tmp_path / "Test_inductive.tla", engine="python").exit == 0
+
+
 def test_a_table_of_expressions_gives_no_files_for_tlc(tmp_path):
     body = f"CONSTANT N, Limit(_)\n{STILL}Inv == x \\in Limit(1)"
     path = write(tmp_path, body, f"{BEHAVIOR}INVARIANT Inv CONSTANT N = 2 Limit(1) = 0..N")
