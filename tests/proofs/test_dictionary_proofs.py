@@ -92,11 +92,12 @@ def test_a_loop_that_shares_an_entry_is_refused():
         prove(text, unbounded=True)
 
 
+@pytest.mark.parametrize("unbounded", [False, pytest.param(None, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("value", ["bool", "(0..20, 0..20)"])
-def test_the_solver_gives_no_key_two_values(value):
+def test_the_solver_gives_no_key_two_values(value, unbounded):
     head = f"protocol t\nsort Node\nvar d: dict[Node, {value}] = {{}}\naction Step(a: Node)\n"
     text = write_spec("d.pop(a, none)", "len(d.items()) == len(d)", head)
-    assert prove(text).exit == 0
+    assert prove(text, unbounded=unbounded).exit == 0
 
 
 def test_a_lemma_about_entries_is_found():

@@ -18,6 +18,7 @@ from spectrace.proofs.any_size import UnboundedAttempt, prepare
 from spectrace.proofs.lemmas.result import OUT_OF_WORK, FoundLemmas
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.provable import ProvableSpec
+from spectrace.proofs.smt import solve, work
 from spectrace.proofs.smt.induction import Induction
 from spectrace.proofs.smt.plan import PRESERVED, Answered
 from spectrace.proofs.smt.unbounded import induction
@@ -422,3 +423,22 @@ def test_the_verdict_agrees_with_the_search_at_each_size(seed, folder):
         assert "violated" not in map(explore, range(7))
     elif plain.exit:
         assert spectrace.prove(path, jobs=1, unbounded=False).exit
+
+
+def test_the_work_of_children_is_charged_to_their_parent(monkeypatch):
+    def run_in_workers(ask, queries, *_, **__):
+        for query in queries:
+            with work.charging(work.WorkAccount(100, spent=7)):  # as a fork has its own copy
+                answer = ask(query)
+            yield query, answer
+
+    def ask(query):
+        work.add_work(query)
+        return Answered(query, "proved", 0.0)
+
+    monkeypatch.setattr(solve, "can_fork", lambda: True)
+    monkeypatch.setattr(solve, "run_in_workers", run_in_workers)
+    with work.charging(account := work.WorkAccount(100)):
+        answers = list(solve.answer_all(list(range(8)), ask, jobs=2))
+    assert [answer.query for answer in answers] == list(range(8))
+    assert account.spent == sum(range(8))

@@ -241,6 +241,6 @@ def test_a_proof_reads_back_what_it_has_stated(tmp_path):
 def test_a_deep_expression_is_refused(request):
     request.addfinalizer(partial(sys.setrecursionlimit, sys.getrecursionlimit()))
     sys.setrecursionlimit(1000)  # Python's default, which other tests raise
-    source = Source("Test.cfg", f"CONSTANT A = f{'[1]' * 5000}")
+    source = Source("Test.cfg", f"CONSTANT A = f{'[1]' * 1000}")
     with pytest.raises(SpecErrors, match="too deeply"):
         parse_config(source)
