@@ -305,3 +305,12 @@ def test_messages_are_in_the_order_of_sending(loop: str, sent: str) -> None:
     diagram = "".join(Page(result.html().partition("</header>")[2]).words)
     for text in (str(result), diagram):
         assert f"sends {sent}\n" in text.replace("Peer ", "")
+
+
+def test_a_loop_over_a_set_sends_in_the_same_order_in_every_run() -> None:
+    text = SENDER.format(body="        for p in Peer\n            send Part(0) to p")
+    text = text.replace("type Peer = 1..3", "sort Peer") + "instance many: Peer = 11\n"
+    result = spectrace.check(text, engine="python")
+    assert (result.verdict, result.exit) == ("violated", 12)
+    receivers = ", ".join(f"Peer{n}" for n in range(1, 12))
+    assert f"sends Part(0) to {receivers} " in " ".join(str(result).split())

@@ -35,7 +35,7 @@ from spectrace.core.spec.typed.operators import TABLE, Undefined
 from spectrace.core.spec.typed.operators.collections import describe_bad_index
 from spectrace.core.spec.typed.operators.logic import sort_key
 from spectrace.core.spec.typed.operators.sets import require_affordable
-from spectrace.core.spec.typed.traversal import free_names
+from spectrace.core.spec.typed.traversal import free_names, statements
 from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
 State = dict[str, Value]
@@ -527,7 +527,10 @@ def _run(
                     # The function sees the `env` of the moment at which it is called.
                     todo.append(_list_rounds(s, lambda: env, scope))  # noqa: B023
                 case ir.ForAll():
-                    todo.append(s.list_rounds(evaluate(s.domain, env, scope)))
+                    elements = evaluate(s.domain, env, scope)
+                    if _sends(s):  # reports show messages in this order, so it must not vary
+                        elements = sorted(elements, key=lambda x: (len(text := render(x)), text))
+                    todo.append(s.list_rounds(elements))
                 case ir.Choose():
                     # What remains of all open blocks, innermost first, runs once for each choice.
                     rest = tuple(x for block in reversed(todo) for x in block)
@@ -542,6 +545,11 @@ def _run(
             yield replace(so_far, state=None, fault=fault)
             return
     yield ActionOutcome(scope.state, so_far.choices, so_far.received, so_far.sent)
+
+
+@lru_cache(maxsize=1024)
+def _sends(loop: ir.ForAll) -> bool:
+    return any(isinstance(s, ir.Send) for s in statements(loop.body))
 
 
 def _list_rounds(
