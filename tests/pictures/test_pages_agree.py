@@ -307,10 +307,21 @@ def test_messages_are_in_the_order_of_sending(loop: str, sent: str) -> None:
         assert f"sends {sent}\n" in text.replace("Peer ", "")
 
 
-def test_a_loop_over_a_set_sends_in_the_same_order_in_every_run() -> None:
+@pytest.mark.parametrize("network", ["set", "bag", "fifo"])
+@pytest.mark.parametrize(
+    ("peers", "receivers"),
+    [
+        ("sort Peer\ninstance many: Peer = 11", ", ".join(f"Peer{n}" for n in range(1, 12))),
+        ("type Peer = -2..1", "Peer -2, Peer -1, Peer 0, Peer 1"),
+        ("enum Peer = caroline, di, bob", "bob, caroline, di"),
+    ],
+    ids=["identities", "numbers", "names"],
+)
+def test_a_loop_over_a_set_sends_in_the_same_order_in_every_run(
+    network: str, peers: str, receivers: str
+) -> None:
     text = SENDER.format(body="        for p in Peer\n            send Part(0) to p")
-    text = text.replace("type Peer = 1..3", "sort Peer") + "instance many: Peer = 11\n"
+    text = text.replace("type Peer = 1..3", peers).replace("fifo capacity 12", network)
     result = spectrace.check(text, engine="python")
     assert (result.verdict, result.exit) == ("violated", 12)
-    receivers = ", ".join(f"Peer{n}" for n in range(1, 12))
     assert f"sends Part(0) to {receivers} " in " ".join(str(result).split())

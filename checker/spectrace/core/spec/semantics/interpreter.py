@@ -529,7 +529,7 @@ def _run(
                 case ir.ForAll():
                     elements = evaluate(s.domain, env, scope)
                     if _sends(s):  # reports show messages in this order, so it must not vary
-                        elements = sorted(elements, key=lambda x: (len(text := render(x)), text))
+                        elements = sorted(elements, key=_order_of_sending)
                     todo.append(s.list_rounds(elements))
                 case ir.Choose():
                     # What remains of all open blocks, innermost first, runs once for each choice.
@@ -550,6 +550,11 @@ def _run(
 @lru_cache(maxsize=1024)
 def _sends(loop: ir.ForAll) -> bool:
     return any(isinstance(s, ir.Send) for s in statements(loop.body))
+
+
+def _order_of_sending(element: Value) -> tuple[int, Any]:
+    """Numbers and identities ascend. Other values, which Python may not compare, go by text."""
+    return (0, element) if isinstance(element, int | Id) else (1, render(element))
 
 
 def _list_rounds(
