@@ -250,9 +250,7 @@ CLAIMS = [  # each holds with reliable channels
 @pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("chunk", chunks(12))
-def test_a_proof_with_faulty_channels_agrees_with_the_search(chunk, monkeypatch):
-    # The search must keep to the meaning of the logs that `is_proved` has.
-    monkeypatch.setattr("spectrace.core.checking.whole_logs.EDITING", ())
+def test_a_proof_with_faulty_channels_agrees_with_the_search(chunk):
     rng = random.Random(chunk)
     outcomes = set()
     for number, claim in enumerate(CLAIMS * 3):
@@ -309,32 +307,13 @@ def test_the_encoding_allows_the_faults_between_peers(chunk):
     assert not any(excluded(encoded, x) for x in rng.sample(steps, 4))
 
 
-@pytest.mark.long(reason="CI proves the released lemmas of this kind", drafts=True)
-@pytest.mark.parametrize("fault", ["loss", "duplication"])
-def test_lemmas_may_still_take_the_log_for_all_that_was_sent(fault):
-    lemmas = (
-        "assume stride == 1\nlemma All: forall p, q: Node. len(channel_log[p][q]) == count[p]\n"
-    )
-    harmless = SPEC.replace("not gap[p]", "count[p] >= 0")
-    result = spectrace.prove(load(harmless, lemmas), fault, unbounded=True, jobs=1)
-    assert result.verdict == "holds" and "channel_log is all that was sent" in str(result)
-    assert not result.data()["warnings"]
-    harder = load(SPEC.replace("not gap[p]", "got[p][p] <= count[p]"), lemmas)
-    options = {"unbounded": True, "find_lemmas": True, "jobs": 1, "audit": False}
-    assert spectrace.prove(harder, fault, time_limit=600, **options).verdict == "holds"
-    assert spectrace.prove(load(), fault, unbounded=True, jobs=1).verdict == "violated"
-
-
 @pytest.mark.verdict
-@pytest.mark.slow(drafts=True)
-def test_a_second_try_with_whole_logs_keeps_the_scenarios():
-    text = (
-        SPEC.replace("not gap[p]", "count[p] >= 0") + "scenario Wrong in loss\n    expect false\n"
-    )
-    model = load(text, "lemma All: forall p, q: Node. len(channel_log[p][q]) == count[p]\n")
-    assert spectrace.check(model, "loss", engine="python").property == "Wrong"
-    result = spectrace.prove(model, "loss", method="bmc", depth=3, audit=False)
-    assert "only `check` covers Wrong" in str(result)
+@pytest.mark.parametrize("fault", ["loss", "duplication"])
+def test_a_fault_changes_the_log_as_it_changes_the_channel(fault):
+    lemmas = "lemma All: forall p, q: Node. len(channel_log[p][q]) == count[p]\n"
+    model = load(SPEC.replace("not gap[p]", "count[p] >= 0"), lemmas)
+    result = spectrace.check(model, fault, engine="python")
+    assert (result.property, result.trace.steps[-1].kind) == ("All", fault)
 
 
 # For each failing variant of zab, an obligation that its bug makes false.

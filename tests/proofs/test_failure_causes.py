@@ -171,32 +171,6 @@ def test_a_forged_sender_violates_a_lemma(tmp_path):
     assert (result.verdict, result.data()["property"]) == ("violated", "Alike")
 
 
-def test_a_lemma_that_is_false_for_both_kinds_of_log_is_violated(tmp_path):
-    lemma = "lemma Kept: channel_head_Packer_Depot + len(sent Box) == boxes\n"
-    path = write(tmp_path, (RELEASED / "packer.spec").read_text(), lemma)
-    for result in (
-        spectrace.prove(path, **OPTIONS),
-        spectrace.check(tmp_path / "a.lemmas"),
-    ):
-        assert result.verdict == "violated" and "all that was sent" not in str(result)
-
-
-@pytest.mark.verdict
-@pytest.mark.parametrize("claim", ["filled == 0", "latest == boxes or sent Box"])
-def test_only_the_false_lemma_of_an_older_file_is_blamed(tmp_path, claim):
-    lemmas = (RELEASED / "packer.lemmas").read_text() + f"lemma Wrong: {claim}\n"
-    path = write(tmp_path, (RELEASED / "packer.spec").read_text(), lemmas)
-    result = spectrace.check(tmp_path / "a.lemmas", every=True)
-    assert [x.property for x in (result, *result.others)] == ["Wrong"]
-    assert spectrace.prove(path, **OPTIONS).data()["property"] == "Wrong"
-
-
-def test_an_older_lemma_may_read_a_lost_message(tmp_path):
-    lemma = "lemma Last: boxes == 0 or channel_log_Packer_Depot[boxes - 1] == Box(boxes)\n"
-    write(tmp_path, (RELEASED / "packer.spec").read_text(), lemma)
-    assert spectrace.check(tmp_path / "a.lemmas").verdict == "holds"
-
-
 @pytest.mark.parametrize(
     ("claim", "steps"),
     [

@@ -23,13 +23,9 @@ def test_a_lemma_module_is_used_and_can_be_checked(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("name", "sizes"), [("pipe", {}), ("packer", {}), ("packer", {"size": 3000})], ids=str
-)
-def test_lemmas_about_lossy_channels_are_proved_and_checked(name: str, sizes: dict) -> None:
-    """`pipe` has the `channel_log` of 0.10.0, and `packer` that of 0.9.0."""
-    proved = spectrace.prove(SPECS / f"{name}.spec", sizes=sizes, unbounded=True, jobs=1)
-    checked = spectrace.check(SPECS / f"{name}.lemmas", sizes=sizes)
-    for result in (proved, checked):
-        assert result.verdict == "holds"
-        assert ("all that was sent" in str(result)) == (name == "packer")
+@pytest.mark.parametrize(("name", "verdict"), [("pipe", "holds"), ("packer", "violated")])
+def test_lemmas_about_lossy_channels_are_proved_and_checked(name: str, verdict: str) -> None:
+    """`packer` expects a lost message to stay in `channel_log`, as it did before 0.10.0."""
+    proved = spectrace.prove(SPECS / f"{name}.spec", unbounded=True, jobs=1)
+    checked = spectrace.check(SPECS / f"{name}.lemmas")
+    assert proved.verdict == checked.verdict == verdict

@@ -56,7 +56,6 @@ from spectrace.core.interface.runtime import (
 from spectrace.core.interface.search import (
     Result,
     Verdict,
-    can_edit_logs,
     capacities_of,
     explore_with_widening,
     ignore_forgeries,
@@ -207,11 +206,9 @@ def prove_and_audit(
     budget: how much the audit may search; None for no audit.
     faults: only for the command that reproduces an AuditError. `options.spec` has them already.
     """
-    from spectrace.proofs.whole_logs import prove_with_either_log
-
     with _limit_memory(options.max_memory):
-        run = partial(_run_and_refute, options, progress=progress)
-        requested, result = prove_with_either_log(instance_of(options), run)
+        requested = instance_of(options)
+        result = _run_and_refute(options, requested, progress)
         # `cti` is a counterexample to induction. `add_suspects` adds hints for the missing lemma.
         if isinstance(result, Inductive) and result.proof.cti and not result.lemma_search:
             from spectrace.proofs.lemmas.suspects import add_suspects
@@ -274,12 +271,7 @@ def instance_of(options: ProveArguments) -> Instance:
         if options.is_plain and options.unbounded and options.finds_dead_actions:
             instance = assume_naturals(instance)
         validate_claims(options.only, instance)
-        if not (options.unbounded and can_edit_logs(instance)):
-            return instance
-        from spectrace.proofs.whole_logs import choose_logs
-
-        with reporting_refusals(instance):
-            return choose_logs(instance, settings_of(options))
+        return instance
 
 
 # The methods

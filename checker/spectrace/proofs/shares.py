@@ -44,7 +44,6 @@ LOWERED_GLANCE = 0.25  # seconds of that for one value of one of them
 START = Share(0.1, 2.0)  # is there an initial state? A proof does not need the answer
 SOLVER = Share(0.6)  # then it pauses for a look at the configured size
 SMALL_ENCODING = Share(1 / 2, 20.0)  # of the instance that tells which lemmas a query needs
-WHOLE_LOGS = Share(1 / 2)  # a proof with the older meaning of `channel_log`
 
 # Refuting the open queries, which the solver may yet prove
 SMALLEST = Share(1 / 4, 4.0)  # instances with at most two of everything

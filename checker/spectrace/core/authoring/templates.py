@@ -142,7 +142,7 @@ def new(
             raise UsageError("write=True is for a spec; a binding goes where `output` says")
         return _create_binding(str(binding), spec, file_of(output), LoadOptions(**tla))
     if not name:
-        raise UsageError("missing argument 'NAME'")
+        raise UsageError("missing argument 'NAME'", "`spectrace new lock` writes a first spec")
     if spec or output:
         raise UsageError("--spec and -o go with --binding")
     return _create_spec(str(name), write)

@@ -119,10 +119,6 @@ class CheckedModel[C: Conclusion](ABC):
     def complete(self, conclusion: C, options: SearchOptions, end: float | None) -> C:
         """Checks what comes after the search and its walks, such as scenarios."""
 
-    def with_whole_logs(self, result: Result) -> CheckedModel[C] | None:
-        """The model to check instead, if the failure may be that of whole_logs.py."""
-        return None
-
     def with_algorithms(self, options: SearchOptions) -> CheckedModel[C] | None:
         """The model to check as well, if this one has a stale translation of PlusCal."""
         return None

@@ -42,15 +42,7 @@ def check_model[C: Conclusion](
         from spectrace.core.checking.saving import prepare_further_search
 
         return _check_once(translated, prepare_further_search(options, "algorithm"), end)
-    if not (whole := model.with_whole_logs(first)):
-        return first
-    if was_terminated():  # and the first result is no verdict yet
-        raise KeyboardInterrupt
-    from spectrace.core.checking.saving import prepare_further_search
-
-    second = _check_once(whole, prepare_further_search(options, "whole logs"), end)
-    may_hide_others = first.others and second.verdict is Verdict.UNKNOWN
-    return first if may_hide_others or model.with_whole_logs(second) else second
+    return first
 
 
 def _check_once[C: Conclusion](

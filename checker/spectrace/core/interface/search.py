@@ -21,7 +21,6 @@ if TYPE_CHECKING:
     from spectrace.core.checking.spec.walks import restore_refinements
     from spectrace.core.checking.testing import expects_failure
     from spectrace.core.checking.walk_options import PLAIN_DEPTH
-    from spectrace.core.checking.whole_logs import can_edit_logs, may_need_whole_logs
 
     # Results and their replay
     from spectrace.core.engines.liveness import confirm_no_way_back, report_liveness_violation

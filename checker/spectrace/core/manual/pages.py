@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import posixpath
 import re
 from collections.abc import Iterator
+from itertools import groupby
+from operator import itemgetter
 from pathlib import Path
 
 from spectrace.core.base import arguments, hooks, spec_files
@@ -14,6 +17,8 @@ from spectrace.core.report.document import TextDocument, document_from_lines
 # Folders that group the pages without being part of their names.
 GROUPS = ("docs", "how-to", "reference")
 GENERATED = ("errors", "flags", "functions")  # their files have only an introduction
+INSTALLED = ("docs", "specs")  # the folders of the repository whose pages the package has
+LINK = re.compile(r"\[([^\[\]]+)\]\(([^)#\s]+)[^)]*\)")  # its text, and its file
 CODE_BLOCK_OR_HEADING = re.compile(r"^```.*?^```$|^(#+) ([^\n]+)$", flags=re.M | re.S)
 
 
@@ -40,7 +45,7 @@ def read(page: str) -> tuple[Path, str]:
     if name not in files:
         hint = suggest_name(name, files) or "`spectrace docs` lists the pages"
         raise UsageError(f"there is no page called `{page}`", hint)
-    text = read_page(files[name])
+    text = _unlink_repository(read_page(files[name]), files[name])
     return files[name], _extract_section(text, section, page) if section else text
 
 
@@ -48,6 +53,18 @@ def read_page(file: Path) -> str:
     """Returns the text of a file, with the generated list that belongs to it."""
     text = file.read_text(encoding="utf-8")
     return f"{text}\n{hooks.generate_reference(file.stem)}" if file.stem in GENERATED else text
+
+
+def _unlink_repository(text: str, file: Path) -> str:
+    """Replaces each link to a file that is not installed by its text and the file's path."""
+    folder = file.parent.relative_to(spec_files.HERE).as_posix()
+
+    def replace(link: re.Match[str]) -> str:
+        target = posixpath.normpath(f"{folder}/{link[2]}")
+        is_installed = target.partition("/")[0] in INSTALLED
+        return link[0] if is_installed else f"{link[1]} (`{target}` in the repository)"
+
+    return LINK.sub(replace, text)
 
 
 def _extract_section(text: str, wanted: str, page: str) -> str:
@@ -76,6 +93,25 @@ def title(path: Path) -> str:
         return file.readline().strip("# \n")
 
 
+def _group_pages(files: dict[str, Path]) -> dict[str, str]:
+    """Returns the group of each page that the index lists, in the order of the index.
+
+    A group is a heading of the index, or a row of a table. The links above the first heading
+    only introduce the product.
+    """
+    groups: dict[str, str] = {}
+    text = read("index")[1]
+    heading = ""
+    for line in text[text.index("\n## ") :].splitlines():
+        if line.startswith("##"):
+            heading = line.lstrip("# ")
+        group = f"{heading}: {line.split('|')[1].strip()}" if line.startswith("|") else heading
+        for _, target in LINK.findall(line):
+            if (name := _to_name(target)) in files:  # a picture is no page
+                groups.setdefault(name, group)
+    return groups
+
+
 @arguments.validate_arguments
 def docs(page: str | None = None) -> TextDocument:
     """Returns a page or `PAGE#SECTION` of the manual in Markdown; by default the list of pages.
@@ -88,16 +124,18 @@ def docs(page: str | None = None) -> TextDocument:
     if page is not None:
         path, text = read(page)
         return TextDocument(text, {"page": page, "file": str(path), "text": text})
-    listed = [
-        {"page": name, "title": title(path), "file": str(path)}
-        for name, path in sorted(pages().items(), key=lambda x: x[0] != "tutorial")
-        if "/" not in name
-    ]
-    if not listed:
+    files = pages()
+    if not files:
         raise UsageError(
             "this installation has no manual", "its pages are `docs/` in the repository"
         )
+    listed = [
+        {"page": name, "title": title(files[name]), "file": str(files[name]), "group": group}
+        for name, group in _group_pages(files).items()
+    ]
     width = max(len(entry["page"]) for entry in listed)
-    return document_from_lines(
-        [f"{entry['page']:{width}}  {entry['title']}" for entry in listed], {"pages": listed}
-    )
+    lines = []
+    for group, entries in groupby(listed, itemgetter("group")):
+        lines += [group, *(f"  {x['page']:{width}}  {x['title']}" for x in entries), ""]
+    lines.append("`spectrace docs PAGE` prints a page, and `spectrace docs index` an overview.")
+    return document_from_lines(lines, {"pages": listed})

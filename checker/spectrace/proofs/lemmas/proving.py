@@ -152,7 +152,5 @@ class LemmaProver:
         if self.result.needs_lemma_file and LAST_CONNECTION not in model.params:
             loaded = cut_like(self.model, loaded)
             model = replace(loaded, instances=model.instances, capacities=model.capacities)
-            model = replace(
-                model, assumes=self.model.assumes, has_whole_logs=self.model.has_whole_logs
-            )
+            model = replace(model, assumes=self.model.assumes)
         return replace(model, properties=(*self.model.properties, *lemmas))

@@ -118,8 +118,3 @@ class FoundLemmas:
     def is_exhausted(self) -> bool:
         """Has the search failed for another reason than the effort that it takes?"""
         return self.failure not in ("", *STOPPED, SWAMPED)
-
-    @property
-    def can_be_written(self) -> bool:
-        """Always true: found lemmas quantify only over what a spec can."""
-        return True

@@ -48,7 +48,7 @@ def find_channel(model: Model, message: str) -> tuple[str, ...]:
 
 def list_stored(model: Model) -> list[str]:
     """Returns the variables other than channel ghosts, for which messages have positions."""
-    kinds = model.handlers if model.has_channel_ghosts and not model.has_whole_logs else ()
+    kinds = model.handlers if model.has_channel_ghosts else ()
     ghosts = {name for kind in kinds for name in find_channel(model, kind)}
     return [name for name, var in model.vars.items() if name not in ghosts and not var.local]
 

@@ -45,7 +45,7 @@ def keeps_order(model: Model, decl: InstanceDecl) -> bool:
     """Is the next message of each channel the one at the head of its log?"""
     is_fifo = model.carried(decl).network.kind == "fifo"
     is_honest = all(fault.kind != "byzantine" for fault in decl.faults)
-    return model.has_channel_ghosts and is_fifo and is_honest and not model.has_whole_logs
+    return model.has_channel_ghosts and is_fifo and is_honest
 
 
 def list_builtin_invariants(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:

@@ -101,8 +101,6 @@ def format_conditions(instance: Instance) -> str:
     if hidden := _declaration(instance).hidden:
         pronoun = "it" if len(hidden) == 1 else "them"
         parts.append(f"without {', '.join(hidden)} and the properties that read {pronoun}")
-    if instance.model.has_whole_logs:
-        parts.append("with channel_log as all that was sent")
     return ", ".join(parts)
 
 

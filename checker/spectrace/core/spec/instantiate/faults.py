@@ -324,8 +324,7 @@ class FaultBuilder:
         """Does the same to the channel's ghost log, so that the channel stays `log[head:]`."""
         model = self.model
         carried = [x for x in model.senders if self.binder.messages[x].var == net.var]
-        is_mirror = model.has_channel_ghosts and not model.has_whole_logs
-        if not (is_mirror and carried and (ghosts := model.name_ghosts(carried[0]))):
+        if not (model.has_channel_ghosts and carried and (ghosts := model.name_ghosts(carried[0]))):
             return []
         processes = min(model.senders[carried[0]]), model.handlers[carried[0]][0]
         keys = tuple(x for x, p in zip(ends, processes, strict=True) if model.processes[p].ident)

@@ -495,8 +495,6 @@ class Model:
     was saved so. ANY_VARIABLE also excuses those that the bound does not read."""
     is_symbolic: bool = False
     """Is it TLA+ that is translated for a bounded check? Then large values are never built."""
-    has_whole_logs: bool = False
-    """Do losses and duplications leave the channel ghosts alone (proofs/whole_logs.py)?"""
     reads_connections: bool = False
     """Does it ask for the current connection of a process?"""
     reads_talked: bool = False

@@ -514,8 +514,6 @@ class Encoding:
             lines.append("any number of messages in each channel, in the order of sending")
         elif self.model.network.kind != "set" and self.model.messages:
             lines.append("any order of messages in the network")
-        if self.model.has_whole_logs:
-            lines.append("channel_log is all that was sent, as a lemma fails if faults change it")
         if self.model.limited:
             lines.append("any number of messages in the network")
         return lines + self.theory.assumptions()
