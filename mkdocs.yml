@@ -120,7 +120,7 @@ nav:
           - reference/logs.md
           - reference/bindings.md
           - reference/histories.md
-          - reference/watch.md
+          - reference/watchers.md
       - Clusters:
           - reference/run-settings.md
           - reference/metrics.md

@@ -2,21 +2,73 @@
 
 from __future__ import annotations
 
+import re
+import tomllib
 from pathlib import Path
 
 import pytest
 from called import REPO, Command
 
-PROVE = (REPO / "docs" / "how-to" / "prove.md").read_text(encoding="utf-8")
+import spectrace
+from spectrace.core.base import spec_files
+from spectrace.core.manual.pages import GENERATED, pages, read
+
+DOCS = REPO / "docs"
+PROVE = (DOCS / "how-to" / "prove.md").read_text(encoding="utf-8")
 
 
-@pytest.mark.slow
-def test_all_pages_are_listed(cli: Command) -> None:
-    found = cli("docs")
-    assert found.code == 0 and "prove " in found.out and "tutorial " in found.out
-    pages = [page["page"] for page in cli("docs", "--json").json["pages"]]
-    assert [line.split()[0] for line in found.out.splitlines()] == pages
-    assert all(cli("docs", page).code == 0 for page in pages)
+def list_groups(cli: Command) -> dict[str, list[str]]:
+    """The names of the pages below each heading of `spectrace docs`."""
+    *groups, _ = (part.splitlines() for part in cli("docs").out.split("\n\n"))
+    return {head: re.findall(r"^  (\S+)", "\n".join(rows), flags=re.M) for head, *rows in groups}
+
+
+def test_every_page_is_listed_once_in_the_order_of_the_index(cli: Command) -> None:
+    listed = cli("docs", "--json").json["pages"]
+    files = [Path(entry["file"]).relative_to(DOCS).as_posix() for entry in listed]
+    every = [page.relative_to(DOCS).as_posix() for page in DOCS.rglob("*.md")]
+    assert sorted([*files, "index.md"]) == sorted(every)
+    index = (DOCS / "index.md").read_text(encoding="utf-8").partition("\n## ")[2]
+    assert files == sorted(files, key=lambda file: index.index(f"]({file}"))
+    printed = [(group, page) for group, names in list_groups(cli).items() for page in names]
+    assert printed == [(entry["group"], entry["page"]) for entry in listed]
+
+
+def test_the_list_has_the_groups_of_the_index(cli: Command) -> None:
+    groups = list_groups(cli)
+    assert next(iter(groups.items())) == ("Start here", ["tutorial"])
+    assert "drive" in groups["I have code or logs"]
+    assert "drivers" in groups["Reference: testing code"]
+    assert "cookbook/saga" in groups["Cookbook"]
+
+
+def test_an_installation_without_pages_says_so(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(spec_files, "HERE", tmp_path)
+    with pytest.raises(spectrace.UsageError, match="has no manual"):
+        spectrace.docs()
+
+
+def test_a_printed_page_links_only_to_what_is_installed() -> None:
+    settings = tomllib.loads((REPO / "pyproject.toml").read_text(encoding="utf-8"))
+    installed = settings["tool"]["hatch"]["build"]["targets"]["wheel"]["force-include"]
+    for name in pages().keys() - GENERATED:  # their lists link only to their own sections
+        file, text = read(name)
+        for target in re.findall(r"\]\(([^)#:]+)[)#]", text):
+            path = (file.parent / target).resolve()
+            assert any(path.is_relative_to(REPO / folder) for folder in installed), (name, target)
+
+
+def test_a_link_into_the_repository_becomes_a_path(cli: Command) -> None:
+    assert "| [shipped protocols](protocols.md)" in (text := cli("docs", "index").out)
+    assert "changelog (`CHANGELOG.md` in the repository)" in text
+    assert "](../specs/raft/README.md)" in cli("docs", "protocols").out
+
+
+def test_new_without_a_name_suggests_one(cli: Command) -> None:
+    found = cli("new")
+    assert found.code == 1 and "`spectrace new lock`" in found.err
 
 
 @pytest.mark.parametrize(
@@ -46,10 +98,6 @@ def test_a_page_gets_its_generated_list(cli: Command, name: str, row: str) -> No
     assert row not in Path(found["file"]).read_text(encoding="utf-8")
 
 
-def test_the_list_begins_with_the_tutorial(cli: Command) -> None:
-    assert cli("docs").out.startswith("tutorial ")
-
-
 @pytest.mark.parametrize("command", [[], ["check"]], ids=["all", "check"])
 def test_help_is_also_a_word(cli: Command, command: list[str]) -> None:
     outcome = cli("help", *command)
@@ -73,7 +121,7 @@ def test_a_section_has_those_below_it(cli: Command) -> None:
     ("name", "hint"),
     [
         ("proove", "did you mean `prove`?"),
-        ("leader-leases", "did you mean `cookbook/leader-lease`?"),
+        ("cookbook/sagas", "did you mean `cookbook/saga`?"),
         ("zzz", "`spectrace docs` lists the pages"),
         ("prove#time-limit", "did you mean `time-limits`?"),
         ("prove#zzz", "its sections are prove-a-spec, lemmas, "),
