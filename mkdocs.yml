@@ -38,7 +38,6 @@ nav:
       - I have a design:
           - how-to/counterexamples.md
           - how-to/explore.md
-          - how-to/scenario.md
           - how-to/liveness.md
           - how-to/refine.md
           - how-to/prove.md
@@ -46,7 +45,6 @@ nav:
           - how-to/lemma-files.md
           - how-to/weaken.md
           - how-to/long-runs.md
-          - how-to/symbolic.md
           - how-to/deep-bugs.md
       - I have TLA+:
           - how-to/tla.md
@@ -78,8 +76,6 @@ nav:
           - how-to/editors.md
       - Cookbook:
           - how-to/cookbook/cache.md
-          - how-to/cookbook/sockets.md
-          - how-to/cookbook/leader-lease.md
           - how-to/cookbook/outbox.md
           - how-to/cookbook/payment.md
           - how-to/cookbook/pipeline.md
@@ -100,17 +96,12 @@ nav:
           - reference/library.md
           - reference/functions.md
           - reference/systems.md
-          - reference/compatibility.md
       - Verdicts and proofs:
           - reference/verdicts.md
           - reference/vacuity.md
-          - reference/audit.md
-          - reference/coverage.md
           - reference/prover.md
       - TLA+:
           - reference/tla-input.md
-          - reference/tla-evaluation.md
-          - reference/tla-symmetry.md
       - Testing code:
           - reference/drivers.md
           - reference/races.md
@@ -123,7 +114,6 @@ nav:
           - reference/watchers.md
       - Clusters:
           - reference/run-settings.md
-          - reference/metrics.md
           - reference/clusters.md
   - Examples:
       - protocols.md
@@ -145,4 +135,7 @@ nav:
       - internals/reduction.md
       - internals/symbolic-liveness.md
       - internals/proofs.md
+      - internals/audit.md
+      - internals/vacuity.md
+      - internals/tla.md
       - Design decisions: internals/decisions.md

@@ -92,6 +92,11 @@ def test_the_tutorial_shows_the_starter_spec() -> None:
     assert specs_in(DOCS / "tutorial.md") == [spectrace.new("lock").text]
 
 
+def test_the_manual_has_at_most_70_pages() -> None:
+    """To make room, drop a subject, or move it to internals/ if only a maintainer needs it."""
+    assert len(list(DOCS.rglob("*.md"))) <= 70
+
+
 def test_the_manual_has_at_most_90000_words() -> None:
     """The lists that are generated when a page is read do not count."""
     words = sum(len(page.read_text(encoding="utf-8").split()) for page in DOCS.rglob("*.md"))
