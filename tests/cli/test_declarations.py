@@ -16,10 +16,10 @@ from spectrace.core.base.not_checked import (
     NotChecked,
     Unchecked,
     Weight,
-    demand_check,
     format_declarations,
     format_not_checked,
     leave_to_check,
+    make_blocking,
     mark_intended,
     split_declarations,
 )
@@ -120,7 +120,7 @@ def test_what_a_proof_never_covers_takes_one_line() -> None:
         "only `check` covers Held, network capacity and deadlocks"
     ]
     assert all(entry.is_excused for entry in entries)
-    entries = demand_check(entries)
+    entries = make_blocking(entries)
     assert not any(entry.is_excused for entry in entries)
     names = "property Held, deadlock, network capacity"
     assert len(format_not_checked(entries, verbose=True)) == 3

@@ -344,7 +344,7 @@ def test_the_line_that_the_search_by_clients_has_reached_stays_the_suspect(monke
 
 def test_a_suspect_is_dropped_once_the_ordinary_search_has_passed_it(monkeypatch):
     monkeypatch.setattr(ClientSearch, "happen", lambda *_: [])
-    monkeypatch.setattr(SpecValidation, "_is_certain", lambda *_: False)
+    monkeypatch.setattr(SpecValidation, "_verdict_is_sound", lambda *_: False)
     validation = validate(ask("a", 1)).result.validation
     assert validation.abandoned and describe_suspect(validation) is None
 
@@ -353,7 +353,7 @@ def test_each_search_by_clients_may_leave_a_violation_to_the_next(monkeypatch):
     monkeypatch.setattr(SpecValidation, "_run_narrowly", RUN_NARROWLY)
     assert validate(ask("a", 1)).exit == 0
     monkeypatch.setattr(NarrowSearch, "advance", Mock(side_effect=ManyCandidates))
-    monkeypatch.setattr(SpecValidation, "_is_certain", lambda *_: False)
+    monkeypatch.setattr(SpecValidation, "_verdict_is_sound", lambda *_: False)
     result = validate(ask("a", 1), spec=ECHO + "invariant Idle: Server.served == 0\n")
     assert (result.verdict, result.exit, result.diagnosis.property) == ("reject", 14, "Idle")
 

@@ -86,7 +86,7 @@ class Connections:
     def _get_finished(self, node: str, peer: str) -> Finished:
         return self._finished.get((node, peer), Finished())
 
-    def _is_away(self, server: str, client: str) -> bool:
+    def _has_no_socket(self, server: str, client: str) -> bool:
         """Has a server restarted on connection 0, and received nothing since?"""
         return self._used[server, client] < 0
 
@@ -215,7 +215,7 @@ class Connections:
             raise ForbiddenStep(f"{server} cannot refuse connection {number} from {client} now")
 
     def _close(self, node: str, peer: str, number: int) -> None:
-        if self._get_finished(node, peer).has(number) or self._is_away(node, peer):
+        if self._get_finished(node, peer).has(number) or self._has_no_socket(node, peer):
             return
         pair = frozenset((node, peer))
         if self.is_exact and number == self._broken[pair] and (peer, node) in self._down:
@@ -246,7 +246,7 @@ class Connections:
     def accepts(self, message: Rec) -> bool:
         """Is a message that is sent now not lost at once?"""
         source, target, number = self._find_channel(message)
-        if self._is_away(source, target):
+        if self._has_no_socket(source, target):
             return False
         is_flushed = (source, target, number) in self._flushed
         if not self.is_exact:

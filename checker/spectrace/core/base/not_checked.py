@@ -286,7 +286,7 @@ def leave_to_check(
     )
 
 
-def demand_check(entries: Iterable[NotChecked]) -> list[NotChecked]:
+def make_blocking(entries: Iterable[NotChecked]) -> list[NotChecked]:
     """For a verdict that has checked nothing at all, what it leaves to `check` is a gap."""
     return [replace(x, weight=Weight.GAP) if x.cause is Cause.NEEDS_CHECK else x for x in entries]
 

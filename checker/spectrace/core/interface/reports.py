@@ -23,11 +23,11 @@ if TYPE_CHECKING:
         NotChecked,
         Unchecked,
         Weight,
-        demand_check,
         find_declared,
         format_groups,
         format_not_checked,
         leave_to_check,
+        make_blocking,
         mark_intended,
         narrow_title,
     )

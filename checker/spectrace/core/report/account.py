@@ -21,8 +21,8 @@ from spectrace.core.base.not_checked import (
     NotChecked,
     Unchecked,
     Weight,
-    demand_check,
     leave_to_check,
+    make_blocking,
 )
 from spectrace.core.base.source import Span
 from spectrace.core.engines.results import Result
@@ -215,7 +215,7 @@ def list_omitted_properties(
     lemmas = {each.name for each in instance.properties if each.kind == "lemma"}
     if checks_more or places.keys() & {*(checked or ())} - {*lemmas, *(gaps or ())}:
         return entries
-    entries = demand_check(entries)
+    entries = make_blocking(entries)
     return entries if is_run or not all(x.is_excused for x in entries) else [*entries, NO_PROPERTY]
 
 

@@ -45,7 +45,6 @@ class KeyedClause:
     def __init__(self, clause: PropertyClause, valuations: Valuations) -> None:
         self.clause = clause
         self.is_step = clause.property.kind == "step"
-        self.rows_checked = 0
         # This is the compiled body. It takes a state, the next state (for primes) and a row.
         self._holds = valuations.function(clause.body)
         self._domains = {name: dict.fromkeys(values(t)) for name, t in clause.binders}
@@ -93,7 +92,6 @@ class KeyedClause:
         state = before if self.is_step else after
         assert state is not None
         for row in self._rows(changed, after):
-            self.rows_checked += 1
             if not self._is_true(state, after, row):
                 yield row
             if self.is_step and self._allows_stuttering:

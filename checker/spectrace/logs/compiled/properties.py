@@ -96,7 +96,6 @@ class PropertyChecker:
         # properties that could not be evaluated in some state, as a capacity overflowed
         self.overflowed: dict[str, EvaluationError] = {}
         self.seconds = defaultdict[str, float](float)  # by property, only to report progress
-        self.rows_checked = 0  # apart from those of keyed clauses
         self._readers: dict[str, list[NetworkReads]] = {}  # by the name of a message
 
     def breach(self, before: State | None, after: State) -> PropertyViolation | None:
@@ -199,7 +198,6 @@ class PropertyChecker:
         """
         if len(rows) >= MIN_ROWS and (lookups := self.lookups[id(clause)]):
             rows = select_distinct(rows, lookups, state)
-        self.rows_checked += len(rows)
         for row in rows:
             try:
                 first = first_value(state, after, row)

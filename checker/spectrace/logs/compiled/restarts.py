@@ -92,9 +92,9 @@ class PostponedCrashes(ConnectionFaults):
         is_running = super().is_running(end)
         return either(is_running, self._is_pending(end)) if self.has(PENDING, end) else is_running
 
-    def is_away(self, end: End) -> ir.Expr:
-        is_away = super().is_away(end)
-        return either(is_away, self._is_pending(end)) if self.has(PENDING, end) else is_away
+    def has_no_socket(self, end: End) -> ir.Expr:
+        inherited = super().has_no_socket(end)
+        return either(inherited, self._is_pending(end)) if self.has(PENDING, end) else inherited
 
     def send(self, s: ir.Send, end: End, connection: ir.Expr) -> ir.Stmt:
         return ir.IfStmt(TRUE, (super().send(s, end, connection), *self._note_contact(end)), ())

@@ -20,8 +20,8 @@ A later line may thus choose an alternative that the trail does not have. So the
 with a `guide`, which names the right one after each line. Only that trail is audited and shown.
 It is also the only one whose properties are certain, since a step sees just the first alternative
 of other clients. A followed log cannot wait for that, so there the alternatives of a client must
-agree in all that a property reads (`keeps_visible`). That may multiply the configurations, so for
-a file it is tried only after a property has left a doubt.
+agree in all that a property reads (`splits_on_property_reads`). That may multiply the
+configurations, so for a file it is tried only after a property has left a doubt.
 
 Inferred steps change nothing but connections, so they can always wait. Those of a [[silent]] rule
 may then exceed its budgets, or be on the wrong side of a crash. As in ../validation/postponing.py,
@@ -104,11 +104,11 @@ class ClientSearch(SpecSearch):
         thorough: bool,
         guide: Guide | None = None,
         lenient_until: float | None = None,
-        keeps_visible: bool = False,
+        splits_on_property_reads: bool = False,
     ) -> None:
         """lenient_until: makes the search lenient. It gives up once it is past this position.
 
-        keeps_visible: it does not merge what a property can tell apart.
+        splits_on_property_reads: it does not merge what a property can tell apart.
         """
         self.steps = ClientSteps(rules)
         self._roles = self.steps.roles
@@ -123,7 +123,7 @@ class ClientSearch(SpecSearch):
         self._is_lenient = lenient_until is not None
         self._last_position = inf if lenient_until is None else lenient_until
         self._cells = ClientCells(rules, self.steps, self._key, self._is_lenient)
-        self._cells.visible = self._list_visible() if keeps_visible else set()
+        self._cells.visible = self._list_visible() if splits_on_property_reads else set()
         self._focus: list[Client] = []
         self._reached: list[State] = []  # by silent steps before the current line
         if self._is_lenient:

@@ -198,10 +198,10 @@ class SpecValidation(Validation):
         other = self.fork()
         given = self._whole, self.binding, self.logs, self.reader, self.chosen
         other.instance = instance_for(*given, postpones_crashes=True)
-        result = other._search_by_clients(follow, keeps_visible=follow)
+        result = other._search_by_clients(follow, splits_on_property_reads=follow)
         has_refused = any(x.name in other.refusals for x in self.instance.properties)
         if not (result or follow) and has_refused:
-            result = other._search_by_clients(follow, keeps_visible=True)
+            result = other._search_by_clients(follow, splits_on_property_reads=True)
         self.abandoned = other.abandoned
         return result
 
@@ -211,16 +211,15 @@ class SpecValidation(Validation):
         other._method = method
         return other
 
-    def _search_by_clients(self, follow: bool, keeps_visible: bool) -> LogResult | None:
-        """Returns the result if it is certain, and the run with a guide has the same."""
-        unguided = self._using(partial(ClientSearch, keeps_visible=keeps_visible))
+    def _search_by_clients(self, follow: bool, splits_on_property_reads: bool) -> LogResult | None:
+        """Returns the result if it is sound, and the run with a guide has the same."""
+        method = partial(ClientSearch, splits_on_property_reads=splits_on_property_reads)
+        unguided = self._using(method)
         unguided.budget = None  # its trails may mix alternatives
         result = first = unguided._run_trusting_lemmas(follow)
-        if unguided._is_certain(first):
+        if unguided._verdict_is_sound(first):
             guide = make_guide(choose_config(first.search.frontier))
-            guided = unguided._using(
-                partial(ClientSearch, guide=guide, keeps_visible=keeps_visible)
-            )
+            guided = unguided._using(partial(method, guide=guide))
             guided.budget = self.budget
             result = guided._run_trusting_lemmas(follow=False)
             result.validation = guided._using(ClientSearch)
@@ -254,19 +253,19 @@ class SpecValidation(Validation):
         search.keep_few(self.binding.states)
         return result
 
-    def _is_certain(self, first: LogResult) -> bool:
+    def _verdict_is_sound(self, first: LogResult) -> bool:
         search = cast(ClientSearch, first.search)
         if any(isinstance(x, RefusedMessage) for x in self.refusals):
             return False  # its handler may run during a line about another client
         if first.verdict != "reject":
             return first.verdict == "accept"
-        if search.is_partial or (search.steps.postponed and not self._fails_freely(first)):
+        if search.is_partial or (search.steps.postponed and not self._lenient_search_agrees(first)):
             return False
         # Such a property has seen only the first alternative of each client.
         refusing = [x.expr for x in self.instance.properties if x.name in self.refusals]
         return footprints.variables_in(self.instance, refusing).isdisjoint(search.steps.private)
 
-    def _fails_freely(self, rejected: LogResult) -> bool:
+    def _lenient_search_agrees(self, rejected: LogResult) -> bool:
         """Does the lenient search of clients.py reject the same event?"""
         if self._confirmed and have_same_cause(rejected, self._confirmed):
             return True
@@ -295,7 +294,11 @@ class SpecValidation(Validation):
         order = first.search.order
         is_ordered = not (first.search.reorders or order.gave_up_waiting or order.misordered)
         is_clear = is_ordered and first.verdict == "reject"
-        if is_clear and isinstance(first.search, ClientSearch) and self._fails_freely(first):
+        if (
+            is_clear
+            and isinstance(first.search, ClientSearch)
+            and self._lenient_search_agrees(first)
+        ):
             return replace(first, thorough=True)
         return super()._search_further(request, first)
 

@@ -34,10 +34,10 @@ from spectrace.core.interface.reports import (
     DeclaredIn,
     NotChecked,
     Text,
-    demand_check,
     format_count,
     format_groups,
     format_seconds,
+    make_blocking,
     mark_intended,
     paragraph,
     text,
@@ -160,7 +160,7 @@ class TlaProof(ProofOutcome):
     @property
     def not_checked(self) -> list[NotChecked]:
         has_claim = self.theorem.properties or not self.translated.is_general
-        entries = self.omissions if has_claim else demand_check(self.omissions)
+        entries = self.omissions if has_claim else make_blocking(self.omissions)
         return mark_intended(entries, self.configured.intended, DeclaredIn.CONFIGURATION)
 
     @property

@@ -23,7 +23,7 @@ from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import VERDICTS, Exit, StopCause
 from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.base.not_checked import DeclaredIn, NotChecked, demand_check
+from spectrace.core.base.not_checked import DeclaredIn, NotChecked, make_blocking
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
@@ -321,7 +321,7 @@ class TlaReport(SearchReport):
         used = self._list_used_formulas()
         omitted = account.list_omitted_formulas(model, used)
         has_checked = model.check_deadlock or any(x in used for x in model.properties)
-        yield from omitted if has_checked else demand_check(omitted)
+        yield from omitted if has_checked else make_blocking(omitted)
         yield from account.list_cut_states(model, result)
         yield from account.list_lost_updates(self.evaluator, self.deepest)
         if self.walked or (result.stopped_by and not self.has_failed):

@@ -136,7 +136,7 @@ class Connections(Ends):
         guards = self.binder.running_guards(end.process, end.me)
         return guards[0].cond if guards else TRUE
 
-    def is_away(self, end: End) -> ir.Expr:
+    def has_no_socket(self, end: End) -> ir.Expr:
         """The condition that a server has no socket for its current connection, which may work."""
         return self.read(AWAY, end) if self.has(AWAY, end) else FALSE
 
@@ -261,8 +261,8 @@ class Connections(Ends):
     def send(self, s: ir.Send, end: End, connection: ir.Expr) -> ir.Stmt:
         send = super().send(s, end, connection)
         works = apply("eq", connection, self.read(BROKEN, end))
-        if (is_away := self.is_away(end)) is not FALSE:
-            works = both(works, apply("not", is_away))
+        if (has_no_socket := self.has_no_socket(end)) is not FALSE:
+            works = both(works, apply("not", has_no_socket))
         if not self.dials(end):  # a client's message waits for the refusal
             for is_running in self.binder.running_guards(end.peer, end.other):
                 works = both(works, is_running.cond)
@@ -290,8 +290,8 @@ class Connections(Ends):
         body += self.raise_broken(end, apply("add", connection, number(1)))
         body += (*self.finish(end, connection), *super().close(end, connection))
         has_socket = self.is_unfinished(end, connection)
-        if (is_away := self.is_away(end)) is not FALSE:
-            has_socket = both(has_socket, apply("not", is_away))
+        if (has_no_socket := self.has_no_socket(end)) is not FALSE:
+            has_socket = both(has_socket, apply("not", has_no_socket))
         yield ir.IfStmt(has_socket, tuple(body), ())
 
 
