@@ -268,6 +268,19 @@ def test_no_kind_replaces_a_foreign_file(kind: OutputKind) -> None:
     check_output(Path("out"), kind)
 
 
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    "suffix", [".spec", ".spectrace", ".lemmas", ".tla", ".cfg", ".toml", ".py"]
+)
+def test_a_report_without_a_name_does_not_take_a_source(cli: Command, suffix: str) -> None:
+    """In `test --junit *.spec`, the report would replace the first spec, and the rest would pass."""
+    failing = SPEC.replace("lit or not lit", "not lit")
+    Path(f"first{suffix}").write_text(failing)
+    outcome = cli("test", "--junit", f"first{suffix}", "lamp.spec")
+    assert outcome.code == 1 and f"would replace first{suffix}" in outcome.err
+    assert Path(f"first{suffix}").read_text() == failing
+
+
 def test_a_report_does_not_replace_one_of_another_kind(cli: Command) -> None:
     assert cli("extract", "extract.txt", "node.log", "-o", "out").code == 0
     assert is_refused(cli("validate", *ARGUMENTS["validate"].split(), "-o", "out"))

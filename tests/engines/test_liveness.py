@@ -179,3 +179,24 @@ def test_helpers_share_the_cases_and_change_no_lasso(last: int, monkeypatch) -> 
     assert all(alone.data()[key] == shared.data()[key] for key in ("verdict", "trace", "loop"))
     assert threads - {threading.current_thread()}
     assert last or threading.current_thread() not in threads
+
+
+DIAL = """protocol dial
+var at: 0..3 = 0
+fair action Turn
+    at := (at + 1) % 3
+liveness Returns: always eventually at == 0
+liveness Visits: forall n in {0, 1, LAST}. always eventually at == n
+"""
+
+
+@pytest.mark.parametrize(
+    ("last", "expected"), [(2, ("holds", 0, None)), (3, ("violated", 13, "Visits"))], ids=["2", "3"]
+)
+def test_helpers_keep_the_cases_of_each_property_apart(last: int, expected: tuple) -> None:
+    """If the cases were numbered across properties, each of `Visits` would get the answer of the
+    one before it, and the answer of the last would be lost.
+    """
+    text = DIAL.replace("LAST", str(last))
+    result = spectrace.check(text, engine="compiled", threads=2, audit=False)
+    assert (result.verdict, result.exit, result.property) == expected

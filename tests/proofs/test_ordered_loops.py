@@ -226,6 +226,26 @@ def test_a_loop_that_is_no_comprehension_is_refused(name):
         rewrite(in_loop(body))
 
 
+def test_a_round_sees_through_a_definition_what_an_earlier_one_has_appended():
+    """As a comprehension, each round would see an empty `out`, and the invariant would be proved.
+
+    The bound hides the violation from a search of the instance, which would refute that proof.
+    """
+    text = """var q: seq[int] = [0, 0]
+var out: seq[int] = []
+def appended() = len(out)
+action Flush
+    out := []
+    for x in q
+        out += [appended()]
+invariant Zeros: all(x < 1 for x in out)
+instance one:
+    bound len(out) <= 1
+"""
+    result = spectrace.prove(text, unbounded=True, jobs=1, audit=False)
+    assert (result.verdict, result.exit) == ("not_inductive", 15), str(result)
+
+
 def test_a_round_sees_what_an_earlier_one_has_sent():
     text = """message Item(n: int)
 var q: seq[int] = [1, 0]
