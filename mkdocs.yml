@@ -137,5 +137,9 @@ nav:
       - internals/proofs.md
       - internals/audit.md
       - internals/vacuity.md
+      - internals/semantics.md
       - internals/tla.md
+      - internals/testing.md
+      - internals/logs.md
+      - internals/simulation.md
       - Design decisions: internals/decisions.md
