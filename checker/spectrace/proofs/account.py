@@ -2,9 +2,8 @@
 
 `holds` must not be taken for more than it is: a proof skips liveness, and says nothing of an action
 that is never enabled. Each such gap is a `NotChecked` entry with a reason and a remedy. Those that
-no proof can close are left to `check`, and pass `--strict`. The *audit* tests a finished proof with
-the reference interpreter, and its gaps are entries too.
-tla/account.py has the same for TLA+.
+no proof can close are left to `check`, and pass `--strict`. The gaps of the audit (audit.py) are
+entries too. tla/account.py has the same for TLA+.
 
 What can only make the claim stronger is no entry, such as a view or a bound that a proof ignores.
 """

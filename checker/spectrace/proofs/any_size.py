@@ -6,10 +6,10 @@ over-approximates, so a model may be no real step.
 
 So unproved queries are asked about finite instances (refutation.py), where the reference
 interpreter can replay a counterexample to induction (CTI). These are small instances, and the
-*configured size*, that of the user's instance. The latter is asked as soon as a query is undecided:
-one false query can keep the solver busy for a minute, and a missing lemma often causes dozens.
-After an edit, all this is first done for the queries that have changed (history.py), so a round
-that fails seldom asks the others.
+user's own (the configured size). The latter is asked as soon as a query is undecided: one false
+query can keep the solver busy for a minute, and a missing lemma often causes dozens. After an edit,
+all this is first done for the queries that have changed (history.py), so a run that fails seldom
+asks the others.
 
 The stages are those of `Attempt` in induction.py: `encode` builds the queries, `solve` asks them,
 `explain` looks for a counterexample, and `settle` corrects the answers by what was confirmed.

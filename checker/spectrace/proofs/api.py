@@ -1,16 +1,16 @@
 """The library function `prove`: proofs by induction, and bounded model checking.
 
 It runs the methods that strategy.py chooses with Z3, and audits a positive result: the reference
-interpreter searches for a counterexample to the *claim*, to catch bugs of the prover (audit.py). A
-TLA+ module is translated to a spec (tla/), which then takes the same way.
+interpreter searches for a counterexample to what was proved, to catch bugs of the prover
+(audit.py). A TLA+ module is translated to a spec (tla/), which then takes the same way.
 
-A *capacity* is the room that a state has for a number or a collection whose type gives no limit.
-The solver needs fixed ones, so a short search guesses them (trial_sizes.py). Unless that search or
-the proof shows that they suffice, the verdict is not `holds`.
+The solver needs a fixed capacity for each number or collection whose type gives no limit, so a
+short search guesses them (trial_sizes.py). Unless that search or the proof shows that they suffice,
+the verdict is not `holds`.
 
-An *instance* is a spec with fixed sizes. With `--unbounded` the proof is for any size, but it
-still starts from an instance. `options.end` is the time of `perf_counter` at which the time limit
-ends, while `options.timeout` limits each query of the solver.
+With `--unbounded` the proof is for any size, but it still starts from an instance. `options.end` is
+the time of `perf_counter` at which the time limit ends, while `options.timeout` limits each query
+of the solver.
 
 Modules that create Z3 terms are imported inside functions, where the lock on Z3 is held.
 """

@@ -1,9 +1,9 @@
 """Audits a proof: the reference interpreter searches for a counterexample to what was claimed.
 
 A bug in the solver's encoding could make `prove` say `holds` wrongly. So each such result is tested
-with the *reference interpreter*, the slow Python code that defines what a spec means. It searches
-breadth first and along random walks. A proof for any size is tested in several small instances, and
-encoding_audit.py also checks that its formulas allow real steps. A finding is an AuditError.
+with the reference interpreter, which searches breadth first and along random walks. A proof for any
+size is tested in several small instances, and encoding_audit.py also checks that its formulas allow
+real steps. A finding is an AuditError.
 
 The budget is in *units* of the interpreter's work, which a `Meter` counts, so the result does not
 depend on the speed of the machine.

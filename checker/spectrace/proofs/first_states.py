@@ -1,9 +1,9 @@
 """Searches the first states of an instance for failures, before its proof and after it.
 
 A proof says nothing about steps that a refinement forbids, and with the encoding for any size about
-deadlocks and a full network. The reference interpreter searches first, which ends small instances.
-Its counted work also tells what a state costs, and so how many of them machine code may search.
-After a proof, walks go deeper.
+deadlocks and a full network. The reference interpreter searches first, which exhausts small
+instances. Its counted work also tells what a state costs, and so how many of them machine code may
+search. After a proof, walks go deeper.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
-"""Takes the rounds of a loop as steps of their own, for a proof for any size.
+"""Takes the iterations of a loop as steps of their own, for a proof for any size.
 
-The encoding runs a loop at once only if its rounds commute (smt/unbounded/loops.py). Any other loop
-is *cut* at its head. The step *pauses* there, with its locals in variables of its frame
-(core/spec/language/actions/frames.py), and a further action goes on with one round:
+The encoding runs a loop at once only if its iterations commute (smt/unbounded/loops.py). Any other
+loop gets a cut point at its head. The step pauses there, with its locals in variables of its frame
+(core/spec/language/actions/frames.py), and a further action goes on with one iteration:
 
     action Pay(n: 0..9)         action Pay(n): Pay.n, Pay.i, Pay.looping := n, 0, true
         for i in range(n)       action "loop at line 2 of Pay": require Pay.looping
@@ -16,7 +16,7 @@ Lemmas are claimed in all states, so the invariant of a loop is an ordinary lemm
 
 Invariant: each real step whose loops end is a sequence of these steps from one idle state to the
 next, and fails if and only if one of them does. Messages may also be lost, repeated or forged
-between two rounds, which only adds behaviours.
+between two iterations, which only adds behaviours.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Lowers a spec to what the encoding for any size takes.
 
-`network tcp` becomes a bag (tcp.py), and then the rounds of loops become steps (loop_steps.py).
+`network tcp` becomes a bag (tcp.py), and then the iterations of loops become steps (loop_steps.py).
 lowered_results.py carries the result back.
 """
 

@@ -1,8 +1,7 @@
 """Uses the explicit-state search to tell whether a counterexample to induction is reachable.
 
-A *counterexample to induction* (CTI) is a step that breaks a property, from a state in which all
-hypotheses hold. If that state is reachable, the spec has a bug, and the trace to it makes a real
-counterexample. If it is not, the proof lacks a lemma that excludes it.
+If the first state of a counterexample to induction (CTI) is reachable, the spec has a bug, and the
+trace to it makes a real counterexample. If it is not, the proof lacks a lemma that excludes it.
 
 Invariant: a state is called unreachable only after a complete search. For a proof of any size,
 which ignores the instance's bound, that bound must not have cut off a state either. The search may

@@ -3,10 +3,8 @@
 The text is laid out like that of `check`. Below the verdict and its scope comes a table of the
 properties that are not proved, or with --verbose of all, and then the counterexample.
 
-A *query* asks the solver whether, say, an action can break an invariant. A refuted one gives a
-*counterexample to induction* (CTI), whose first state may be unreachable; then a lemma is missing.
-`proof.scope` is None for a proof of one instance. A proof for any size fixes only the *switches*,
-the Boolean and enum parameters.
+`proof.scope` is None for a proof of one instance. A proof for any size fixes only the Boolean and
+enum parameters.
 
 The fields of a `Proof` (proof.py) that decide what is reported are:
 
@@ -18,8 +16,6 @@ The fields of a `Proof` (proof.py) that decide what is reported are:
     vacuous          why there is no initial state to prove anything about, or ""
     relevant         the variables and messages on which the CTI depends
     suspects         some of these, whose values in the CTI no sampled state has together
-
-The *bound* is the instance's state constraint.
 """
 
 from __future__ import annotations

@@ -1,8 +1,7 @@
 """The results of `prove`: `Inductive` for a proof by induction, and `Bounded` for `--method bmc`.
 
-Each has the verdict, the counterexample, and a list of what was not checked. Its *audit* is the
-test of a positive result by the reference interpreter (audit.py). report.py and bmc_report.py write
-the text and the JSON.
+Each has the verdict, the counterexample, and a list of what was not checked. A positive one also
+has its audit (audit.py). report.py and bmc_report.py write the text and the JSON.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
 """Shares the time of `prove` among its stages.
 
-Each row gives a stage a fraction of the time that is left when it begins, and at most some seconds.
-So with 40 seconds left, `Share(1 / 4, 4.0)` allows 4 seconds, and with 8 left it allows 2. Without
-a time limit, only the seconds count. The time-outs of single calls stand beside the solver.
+Each `Share` gives a stage a fraction of the time that is left when it begins, and at most some
+seconds. So with 40 seconds left, `Share(1 / 4, 4.0)` allows 4 seconds, and with 8 left it allows 2.
+Without a time limit, only the seconds count. The time-outs of single calls stand beside the solver.
 
 Invariant: the end of a share never decides a query. It leaves the query open, or a search without
 a result, and `Proof.verdict` requires an answer to each query.

@@ -1,7 +1,7 @@
 """Tries to refute a claim by the swarm walks of `simulate`, before a proof blames a missing lemma.
 
-Walks reach violations that lie too deep for the searches of a proof. Counted work ends them,
-unless they take too much of the proof's time. After a proof of safety, they also look for a hang.
+Walks reach violations that lie too deep for the searches of a proof. They have a budget of work,
+and a share of the proof's time. After a proof of safety, they also look for a hang.
 """
 
 from __future__ import annotations

@@ -1,9 +1,8 @@
 """Guesses a binding for a log, tries it on that log, and says what is left to edit.
 
-This is `spectrace new --binding`. A binding is the TOML file that maps the lines of a log to the
-steps and variables of a spec. Its text comes from ../spec/template.py or ../tla/template.py, which
-leave marked comments where they have no guess. The list of what to edit is made from these
-comments, and from the reasons why the trial failed.
+This is `spectrace new --binding`. The binding's text comes from ../spec/template.py or
+../tla/template.py, which leave marked comments where they have no guess. The list of what to edit
+is made from these comments, and from the reasons why the trial failed.
 """
 
 from __future__ import annotations

@@ -7,9 +7,9 @@ This module enforces the limits of time and memory, and chooses the checker for 
     a log, with `per`             each key, such as an order, is checked by itself: per_key.py
     any other log                 is checked in one instance of the spec: ../validation/
 
-The last two use a *binding*, the TOML file that maps lines to steps of the spec; only TLA+ can do
-without one. A binding may take sizes of the instance from the log, such as the set of nodes. If the
-log is read while it is written (`--follow`) and these sizes grow, the validation starts again.
+The last two use a binding; only TLA+ can do without one. A binding may take sizes of the instance
+from the log, such as the set of nodes. If the log is read while it is written (`--follow`) and
+these sizes grow, the validation starts again.
 """
 
 from __future__ import annotations

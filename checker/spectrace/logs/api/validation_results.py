@@ -1,17 +1,10 @@
 """The results of `validate`, as text, JSON and diagrams.
 
 `Validated` is the base class for every kind of input. `LogReport` presents a finished search, and
-`Unfinished` one that a limit or Ctrl-C has stopped. The reports use these terms:
-
-    binding        the TOML file that maps the lines of a log to steps of the spec
-    event          a line that is not ignored, as the binding reads it
-    diagnosis      why the spec does not allow the rejected event, and what it would allow
-    explanation    the steps to a candidate, a state that the lines so far can lead to
-    silent step    a step that the binding allows without a line in the log
-    not checked    what a pass does not cover, such as unread fields and ignored lines
-    scope          lines of text about the model that was used
-    guesses        lines of text about how fields were read that could have had another meaning
-    totals         how many of the log's values were compared, and how many lines were dropped
+`Unfinished` one that a limit or Ctrl-C has stopped. Besides the verdict, a report has the
+explanation (the steps that fit the lines so far), the diagnosis of a rejection, and what was not
+checked. `scope` describes the model, `guesses` the ambiguous fields, and `totals` counts the
+compared values and dropped lines.
 
 A `LogResult` has the counts of the search, and in `stopped` the event at which it got stuck, if
 any. Its `validation` supplies the parts that differ between `.spec` files and TLA+.

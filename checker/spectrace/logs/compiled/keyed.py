@@ -1,21 +1,19 @@
 """Checks a `forall` over many ids only for the ids that a step changed.
 
 Log validation checks the properties after each step, and this keeps the time for a log with
-thousands of orders or sessions linear in its length. A *clause* is a conjunct of a property
-(clauses.py), its *binders* are its quantified variables, and a *row* gives a value to each of them.
-A *cell* is the entry of a variable for one id, such as `held[a]`. A row held before the step, so it
-still holds if none of its cells changed.
+thousands of orders or sessions linear in its length. As in properties.py, a clause is evaluated for
+each valuation (`row`) of its quantified variables. It held before the step, so it still holds
+wherever none of the entries that it reads, such as `held[a]`, has changed.
 
-With several binders, as in `forall a, b: Order. held[a] and held[b] implies a == b`, a changed id
+With several variables, as in `forall a, b: Order. held[a] and held[b] implies a == b`, a changed id
 would still have to be paired with all others. So a `GuardFilter` tracks the ids that satisfy their
 part of the premise, here those with `held[b]`, and a changed id is combined only with these.
 
-A *step property* is about the states before and after a step, and needs more care: see
-`_allows_stuttering`.
+A step property needs more care: see `_allows_stuttering`.
 
-An *id* is a value of a binder, and a *guard* is a conjunct of the premise. `Cells` maps each
-variable that an expression reads to the binders that index it, or to None if it is read in other
-ways too. For the example, it is `{"held": {"a", "b"}}`.
+A guard is a conjunct of the premise. `Cells` maps each state variable that an expression reads to
+the quantified variables (`binders`) that index it, or to None if it is read in other ways too. For
+the example, it is `{"held": {"a", "b"}}`.
 """
 
 from __future__ import annotations

@@ -1,22 +1,23 @@
 """Checks the safety properties of a spec after each step of a log, only where it has changed.
 
 Each property is split into *clauses*, its conjuncts (clauses.py, which also limits the cost of
-each). A clause has the form `forall p, q: Server. P`. Its *binders* are `p` and `q`, and a *row* is
-an assignment of values to them. If `P` reads the *cells* `term[p]` and `term[q]`, and a step
-changes only `term[n1]`, then only the rows with n1 are evaluated. The others held before the step,
-and still do. The same changes recur, so the clauses and rows for a set of changes are cached as a
-*plan*. Clauses with too many rows to list are left to keyed.py.
+each). A clause has the form `forall p, q: Server. P`. It is evaluated for each valuation of `p` and
+`q` (a `row`). If `P` reads the entries `term[p]` and `term[q]`, and a step changes only `term[n1]`,
+then only the valuations with n1 are evaluated. The others held before the step, and still do. The
+same changes recur, so the clauses and valuations for a set of changes are cached. Clauses with too
+many valuations to list are left to keyed.py.
 
-A *step property* relates the states before and after a step. A row that the last step changed is
-checked once more, since its new values may not allow even a step that leaves them alone.
+For a step property, a valuation that the last step has affected is checked once more, since its new
+values may not allow even a step that leaves them alone.
 
-A property whose evaluation fails (a *fault*) does not hold, unless a value has only exceeded a
-capacity of the tool. Then the property is reported as not checked.
+A property whose evaluation fails does not hold, unless a value has only exceeded a capacity of the
+tool. Then the property is reported as not checked.
 
-Clauses are evaluated in two stages. The clause's `first_expr` is computed for each row. For a plain
-clause that is the body, which decides. For one that scans or compares long sequences, it is the
-*frame*: a tuple of the values on which the scan depends, or None if the clause's premise is false.
-`holds_given` compares these with the values cached for the row, and scans only what has changed.
+Clauses are evaluated in two stages. The clause's `first_expr` is computed for each valuation. For a
+plain clause that is the body, which decides. For one that scans or compares long sequences, it is
+the *frame*: a tuple of the values on which the scan depends, or None if the clause's premise is
+false. `holds_given` compares these with the values cached for the valuation, and scans only what
+has changed.
 """
 
 from __future__ import annotations

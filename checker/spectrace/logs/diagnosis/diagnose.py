@@ -1,19 +1,15 @@
 """Diagnoses a rejection: what blocks each candidate step, what is enabled, and what would help.
 
-`validate` rejects a log at the first event that no step of the spec explains. Its search keeps
-*configurations*: the states of the spec that the events so far allow, each with its messages in
-flight and postponed events. The diagnosis starts from those before the rejected event:
+`validate` rejects a log at the first event that no step of the spec explains. The diagnosis starts
+from the search's configurations before the rejected event:
 
-1. The search runs that event again and leaves a *note* wherever a step fails, so the reasons are
-   those of the actual search. ../validation/reasons.py puts them into words.
+1. The search runs that event again and records a `RejectionNote` wherever a step fails, so the
+   reasons are those of the actual search. ../validation/reasons.py puts them into words.
 2. Small changes of the log are tried: a line removed, two lines swapped, a step that left no line.
    Those that explain the event and the next few are reported as *remedies*.
 
-Events are *read* one by one, and an event's `seq` is its position in that order. Where the log
-leaves the order open, an event that was read may be postponed (`Config.waiting`) and *happen*
-later. An event's `kind` is the rule of the binding (the user's map from lines to steps) that
-matches it. A *hidden* step is one that left no line, such as a *silent* step, which the binding
-allows by a [[silent]] rule.
+An event's `seq` is its position in the order of reading. Where the log leaves the order open, an
+event that was read may be postponed (`Config.waiting`).
 
 The search hands over a `StopPoint`:
 

@@ -2,8 +2,7 @@
 
 The logs of a distributed system seldom fix one order of their events, and `validate` accepts them
 if the spec allows any order that is possible. An *event* is a line, or a group of lines that counts
-as atomic. The *binding* is the user's TOML file that describes the log. Its `[order]` says what is
-known:
+as atomic. The binding's `[order]` says what is known:
 
     by = "file"    the order of the lines; with `merge`, files are merged by their times
     by = "clock"   vector clocks; with `shuffled`, even the lines of one node are out of order
@@ -18,8 +17,7 @@ uncertainty of 2, an event at time 10 has the deadline 12, and only events of ot
 time may overtake it.
 
 On the way, events are marked if they contradict their clocks, or an `[[agree]]` rule of the
-binding. The two *accounts* (order_account.py) collect what the clocks and times leave open, for the
-report.
+binding. order_account.py collects what the clocks and times leave open, for the report.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Finds the files that are rotations of one log, such as `app.log.2.gz`, `app.log.1` and `app.log`.
 
-Names only propose: `app.log.8081` and `app.log.8082` may be two processes. The times decide,
-unless `one_log` of the rules does.
+Names are not enough: `app.log.8081` and `app.log.8082` may be two processes. So the timestamps
+decide, unless the rules have `one_log`.
 """
 
 from __future__ import annotations

@@ -1,9 +1,9 @@
-"""The one source of clean lines for all readers: decompressed, in UTF-8, and without marks.
+"""Gives all readers their lines: decompressed, in UTF-8, and without byte order marks.
 
 A file has one encoding: that of its byte order mark, that which the user names, or UTF-8. Bytes
 that do not fit it are passed on as invalid UTF-8, so that a reader can refuse the lines that it
 uses. Files are joined by `cat` and truncated under their writers, so any line may begin with a mark
-or with a *hole* of zero bytes.
+or with a run of zero bytes.
 """
 
 from __future__ import annotations

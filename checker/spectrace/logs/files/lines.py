@@ -8,8 +8,8 @@ bytes:
     other JSON    an array of objects, or a table from pandas (layouts.py)
     CSV           each row is a line (tables.py)
 
-A file may be compressed, and `-` is standard input. A validation may read a log several times, each
-a *pass*. NDJSON is streamed in each pass; a pipe is first copied to a temporary file. A `Log` also
+A file may be compressed, and `-` is standard input. A validation may make several passes over a
+log. NDJSON is streamed in each pass; a pipe is first copied to a temporary file. A `Log` also
 collects what reading has lost, such as a truncated last line, for the report.
 
 Invariant: every LogLine knows its location, `file:number`.

@@ -1,27 +1,27 @@
-"""Searches a log of many clients without multiplying what it leaves open about each of them.
+"""Searches a log of many clients, keeping the possible states of each client in factored form.
 
 After a server's restart, a log seldom says at once what has become of a client's connection. With
 two possibilities for each of 100 clients there would be 2^100 configurations. But what happens to
 one client is independent of the others. So this search does two things:
 
 - It takes a client's silent steps, and lets a crash reach it (../compiled/restarts.py), only before
-  a line that is about this client. So it does with the server's silent steps for this client, as
-  far as they can wait (client_steps.py). The clients of a line are its *focus*.
-- It merges configurations that differ only in one client's *cells*, which are its part of the
-  state. The merged one has the cells of the first, and lists all of them as `alternatives`. They
-  are unfolded when that client is next in the focus (client_cells.py).
+  a line that is about this client. The server's silent steps for this client are postponed likewise
+  where possible (client_steps.py). The clients of a line are its *focus*.
+- It merges configurations that differ only in one client's part of the state (its `cells`). The
+  merged one has the cells of the first, and lists all of them as `alternatives`. They are unfolded
+  when that client is next in the focus (client_cells.py).
 
     restart
     call a      a has two alternatives: its dial has survived, or its connection is broken
     call b      b has two as well, and there is still one configuration
     reset a     only the second one of a is left
 
-A later line may thus choose an alternative that the trail does not have. So the search runs again
-with a `guide`, which names the right one after each line. Only that trail is audited and shown.
-It is also the only one whose properties are certain, since a step sees just the first alternative
-of other clients. A followed log cannot wait for that, so there the alternatives of a client must
-agree in all that a property reads (`splits_on_property_reads`). That may multiply the
-configurations, so for a file it is tried only after a property has left a doubt.
+A later line may thus choose an alternative that the recorded trace does not have. So the search
+runs again with a `guide`, which names the right one after each line. Only that trace is audited and
+shown. It is also the only one on which properties are checked soundly, since a step sees just the
+first alternative of other clients. `--follow` cannot wait for that, so there the alternatives of a
+client must agree in all that a property reads (`splits_on_property_reads`). That may multiply the
+configurations, so for a file it is tried only after a property has refused a step.
 
 Inferred steps change nothing but connections, so they can always wait. Those of a [[silent]] rule
 may then exceed its budgets, or be on the wrong side of a crash. As in ../validation/postponing.py,

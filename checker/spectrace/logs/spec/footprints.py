@@ -1,7 +1,7 @@
 """The footprints of events, from the statements of the actions that they may stand for.
 
-If a log leaves the order of its events open, validation has to try all orders. *Footprints*, the
-read and write sets of events, give it a partial-order reduction (../validation/footprints.py). A
+If a log leaves the order of its events open, validation has to try all orders. Footprints, the read
+and write sets of events, give it a partial-order reduction (../validation/footprints.py). A
 footprint is a set of accesses, each with a target, a key and a mode. `term[self] += 1` touches only
 one key of `term`, so such events of two nodes commute, and one order of them suffices. An unknown
 key is ANY, since a missing access could prune the order that explains the log.
@@ -9,11 +9,10 @@ key is ANY, since a missing access could prune the order that explains the log.
 Each action is analysed once, into a *template* whose keys may be parameters. The statement above
 reads and writes ("term", Argument("self")), and an event of node a fills in a for `self`.
 
-The *binding* is the user's file that maps the log to the spec, and `rules` is its compiled form.
-For each *kind* of event it has *plans*, the sequences of action calls that may explain the event,
-and *comparisons* of logged values with the state `before` and `after` it. *Silent* steps leave no
-line, and may precede an event. An event's footprint covers all of these. The `origin` of an action
-or expression of the binding is its form in the IR, which is what this file analyses.
+`rules` is the compiled binding. An event's footprint covers the action calls that may explain it,
+the comparisons with the state `before` and `after` it, and the silent steps that may precede it.
+The `origin` of an action or expression of the binding is its form in the IR, which is what this
+file analyses.
 
 Besides variables, these are targets:
 
@@ -23,9 +22,9 @@ Besides variables, these are targets:
     ("inbox", network)     by receiver: its receipts compete, unless the network is a set
     ("outbox", network)    by sender: the order of its sends matters in fifo channels
 
-*Refusals* are what has refused a step in earlier searches of this log: the name of a property, None
-for an evaluation error, or a `RefusedMessage`, which no handler accepted. A node may have *kept*
-such a message, and handle it during any of its later events.
+`refusals` are what has disabled a step in earlier searches of this log: the name of a property,
+None for an evaluation error, or a `RefusedMessage`, which no handler accepted. A node may have
+*kept* such a message, and handle it during any of its later events.
 """
 
 from __future__ import annotations

@@ -1,8 +1,6 @@
 """Chooses the instance for a log: sizes are given in the binding or derived from the log.
 
-An *instance* fixes the sizes of a spec's sorts (such as `Server`), its parameters, and the faults
-that may happen. The *binding*, the user's TOML file for a log, may start from a declared instance
-and override these.
+The binding may start from a declared instance, and override its sizes, parameters and faults.
 
 A size is a number, a list of names (of identities), `{ from = FIELD }` (the names that occur in a
 field, single or in lists) or `{ max = FIELD, plus = N }` (the largest number in a field). The

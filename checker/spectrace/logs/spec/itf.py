@@ -6,12 +6,11 @@ leaves out are not compared; then several states of the spec may match one of th
 
 ITF, the Informal Trace Format, is the JSON that Apalache, Quint and spectrace write. Such a file is
 checked by the search for logs: `ItfStates` presents each state as a line, and `ItfRules` replaces
-the user's *binding*, the file that says which steps explain a line, by rules that take one step and
-then compare all variables.
+the binding by rules that take one step and then compare all variables.
 
-A rule (`EventRule`) has *plans*, which are alternative sequences of steps. So `[[]]` takes no step,
-and `[[item]]` takes one, by any of the item's actions. Its further fields are the comparisons
-before the steps, those after them, and the settings of the initial state. Only `after` is used.
+The `plans` of an `EventRule` are alternative sequences of steps. So `[[]]` takes no step, and
+`[[item]]` takes one, by any of the item's actions. Its further fields are the comparisons before
+the steps, those after them, and the settings of the initial state. Only `after` is used.
 """
 
 from __future__ import annotations

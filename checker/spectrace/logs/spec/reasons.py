@@ -1,11 +1,9 @@
 """Describes why a `.spec` file rejects a log: false guards, messages, and faults that would help.
 
-The *binding* is the user's map from the lines of a log, its events, to steps of the spec, and
-`search.rules` is its compiled form. The search follows the log with a set of *configurations*
-(`Config`): the states of the spec, with the messages in flight, that the log so far can lead to. It
-rejects the first event that no step explains in any of them, and leaves a short *note* for each
-step that failed. ../validation/reasons.py ranks the notes and describes those that any language
-has. This subclass puts the others into words. Their details, `what`, are named tuples:
+The search rejects the first event that no step explains in any configuration, and records a
+`RejectionNote` for each step that failed. ../validation/reasons.py ranks the notes and describes
+those that any language has. This subclass puts the others into words. Their details, `what`, are
+named tuples:
 
     blocked    a `require` of the step is false                              TriedCall
     received   no message in flight fits the line                            MissingMessage

@@ -1,9 +1,8 @@
 """Checks the clients' requests and replies in a log against what the spec allows.
 
-The *settings* of a spec, its `.run.toml`, may declare requests: which action a request causes, when
-its reply is due, and with which value. With `[[request]]` and `[[reply]]`, the user's binding marks
-the lines at which a node gets and answers them. A reply that comes too early or has a wrong value
-is then rejected:
+A spec's `.run.toml` may declare requests: which action a request causes, when its reply is due, and
+with which value. With `[[request]]` and `[[reply]]`, the user's binding marks the lines at which a
+node gets and answers them. A reply that comes too early or has a wrong value is then rejected:
 
     {"ev": "call", "id": 7, "v": 3}     [[request]]  the call waits
     {"ev": "write"}                     [[event]]    it causes the step `Write(3)`
@@ -15,18 +14,15 @@ else: a step that the binding names.) The `Service` (core/models/requests.py) kn
 changes the open calls. The classes here connect it to the reading of lines, to the search, and to
 the footprints by which the search skips orders of independent events.
 
-A call *waits* until its action is *taken*, and may then be running (`progress`). Its `me` is the
-node that got it, and its *endings* are the replies that it may get. A *configuration* is one of the
-search's candidate states.
+A call waits until its action is taken, and may then be running (`progress`). Its `me` is the node
+that got it, and its `endings` are the replies that it may get.
 
-The *binding* is the TOML file that maps lines to steps of the spec; each of its tables, such as a
-`[[reply]]`, is a *section*. Its `when`, `id` and `value` are texts of expressions over the fields
-of a line, and a `Getter` is such a text, compiled. An `env` has the values of the binding's
-`[names]` for one line, above all `self`, the node that wrote it.
+The `when`, `id` and `value` of a `[[request]]` or `[[reply]]` are expressions over the fields of a
+line, each compiled to a `Getter`. An `env` has the values of the binding's `[names]` for one line,
+above all `self`, the node that wrote it.
 
 The open calls are one more variable of the search's states. So steps without a line, messages that
-are handled late and other orders of events affect them like any variable, and need no case of their
-own.
+are handled late and other orders of events affect them like any variable, and need no special code.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Writes a first binding for a log, as a commented TOML file, for `spectrace new --binding`.
 
-A *binding* maps the lines of a log to a spec. With a spec, this module guesses the meaning of
-fields from their names and JSON types (`FieldStatistics`), one table at a time:
+With a spec, this module guesses the meaning of fields from their names and JSON types
+(`FieldStatistics`), one table at a time:
 
     [sizes]             the identities of each sort, and the values of parameters
     [names]             the fields that give `self` and the parameters of actions
@@ -18,10 +18,8 @@ only the first gets the name `self`. In two-phase commit, with a single process 
 
     self = "RM = node if node not in ['tm'] else null"  # ?
 
-A *sort* is a type of interchangeable identities. A process may have a sort of its own name
-(`p in model.sorts`), numbers as identities, or none (`ident is None`). A *handler* is an action
-that receives a message (`action.receive`). A line of [names] has the form
-`name = "Type = expression"`.
+A process may have a sort of its own name (`p in model.sorts`), numbers as identities, or none
+(`ident is None`). A line of [names] has the form `name = "Type = expression"`.
 
 `stats` knows each field of the log by its dotted path, such as `msg.term`:
 

@@ -1,8 +1,8 @@
 """Validates logs against a `.spec` file.
 
-../validation/ has the search, and this module sets it up from the spec and the *binding*, the
-user's map from lines to steps. It also answers the report's questions on coverage and on what was
-not checked. Two choices depend on the spec:
+../validation/ has the search, and this module sets it up from the spec and the binding. It also
+answers the report's questions on coverage and on what was not checked. Two choices depend on the
+spec:
 
 - If the binding pairs sends with receipts by ids, the messages in transit can stay *outside* the
   spec's state, in a map by id. That needs a network without channels, that nothing reads, and that
@@ -13,10 +13,6 @@ not checked. Two choices depend on the spec:
 
 With clients' requests in the binding, an accepted log must also have a linearizable history of
 replies.
-
-The search keeps a *frontier* of *configurations*: the states of the spec, with their messages in
-transit, that the lines so far allow. The base class `Validation` runs searches of growing cost
-until the verdict is certain. A `thorough` one also tries alternatives where it is not stuck.
 """
 
 from __future__ import annotations

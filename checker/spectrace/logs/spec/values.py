@@ -5,8 +5,7 @@ raises ConversionError if there is none. `PlainReader` makes a converter for eac
 `FieldDecoder` turns its errors into messages about a field of an event. `Decoder` adds what logs
 need:
 
-- The *binding*, the user's TOML file that maps events to steps of the spec, may translate
-  spellings: under `[values.RMState]`, `done = "committed"`.
+- The binding may translate spellings: under `[values.RMState]`, `done = "committed"`.
 - Some other notations are understood, such as null for an empty collection.
 - With `validate --per Order`, each order (a *key*) is checked in an instance that has only one. So
   every name of an order is read as that one identity, and is noted in `keys_read`.

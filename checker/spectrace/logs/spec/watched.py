@@ -8,9 +8,9 @@ report.
 With `per="Order"`, each order is a *key*, and is checked in an instance that has only one order.
 keys/independence.py first makes sure that orders cannot affect each other.
 
-A *sort* is a type of interchangeable values, such as `Worker`, and these are its *identities*. The
-code has its own names for them. The first worker that it names for a key becomes the first of the
-sort, and so on. `Names` holds these choices, as in `{("Worker", "ann"): Id("Worker", 0)}`.
+The code has its own names for the identities of a sort, such as `Worker`. The first worker that it
+names for a key becomes the first of the sort, and so on. `Names` holds these choices, as in
+`{("Worker", "ann"): Id("Worker", 0)}`.
 
 A reported variable is usually a part of the spec's. For `status: map Order -> Status`, the report
 above gives the entry of that order. Likewise, a Boolean for a set says whether the subject of the

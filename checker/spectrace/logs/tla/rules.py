@@ -1,8 +1,7 @@
 """Turns the lines of a log into steps of a TLA+ module, and values to compare with its state.
 
-A *binding* is the user's TOML file, in which each [[event]] is a *rule* for one kind of line.
-../validation/rules.py compiles it, and the classes here supply what is special to TLA+: values have
-no types, and any definition that is an action can be a step.
+../validation/rules.py compiles the binding, and the classes here supply what is special to TLA+:
+values have no types, and any definition that is an action can be a step.
 
 Without any [[event]], lines are in the *default format*, and `DefaultRules` makes up the rules as
 lines arrive. There `{"ev": "Pay", "node": "a", "amount": 3, "balance": 7}` is a step

@@ -10,10 +10,10 @@ an error the log can still be accepted, but no longer rejected for certain.
 
 In the *default format*, which needs no binding, a field `term` may be the whole variable, or its
 entry for the line's node (`comparison.otherwise`). Both *readings* are tried, and `TlaReasons`
-reports a difference in the one that seems to be meant. It works from *notes*, which the search
-leaves wherever a step fails to match the rejected line.
+reports a difference in the one that seems to be meant. It works from the `RejectionNote` that the
+search records wherever a step fails to match the rejected line.
 
-A *binding* is the user's file that maps lines to actions. The general search supplies these:
+The general search supplies these:
 
     Config          a state that the log so far allows
     DecodedEvent    a line: `kind` is its rule, `env` the values of its names, and `before` and

@@ -1,14 +1,13 @@
 """Sets up `spectrace validate` for a TLA+ module, and lists what the run has not checked.
 
 `validate` decides whether the lines of some logs can be steps of the spec. The search itself is in
-../validation/, and `TlaValidation` supplies what depends on the language. The *binding* is the
-user's TOML file that maps lines to steps; simple logs need none. An *event* is a line as the
-binding reads it, and its *kind* is the rule that it matches. A *configuration* is always TLC's
-`.cfg` file here; the class `Config` is something else, a state that the search still considers.
+../validation/, and `TlaValidation` supplies what depends on the language. Simple logs need no
+binding. The class `Config` is a candidate state of the search, and has nothing to do with TLC's
+`.cfg` file.
 
-A configuration for TLC has small constants, and `Init` may have too many states to list. So the
-binding's `[sizes]`, which may come from the log, replace the constants, and if need be `Init` is
-solved with the values in the first lines of the logs.
+A `.cfg` file has small constants, and `Init` may have too many states to list. So the binding's
+`[sizes]`, which may come from the log, replace the constants, and if need be `Init` is solved with
+the values in the first lines of the logs.
 
 Without a binding, a field `term` may be the whole variable, or its entry for the line's node. A
 field must have one such *reading* in the whole log (readings.py). If an accepting search has mixed

@@ -2,9 +2,8 @@
 
 An accepted log means little if a misspelt field was never compared, or a rule matched no line. So
 the report of `validate` lists each such gap as a `NotChecked` entry, with a kind, a subject, a
-reason and a remedy. The *binding* is the user's TOML file, whose [[event]] *rules* map lines to
-steps and comparisons. In its `not_checked`, the user *declares* gaps as intended, one by one or by
-kind.
+reason and a remedy. In the binding's `not_checked`, the user declares gaps as intended, one by one
+or by kind.
 
 Each value of a line is read or listed (`survey.py` finds out which, and keeps sample lines), each
 line is checked or dropped for a reason, and each rule, step and comparison of the binding is used

@@ -4,9 +4,9 @@ That a step has used a field in some other line, or in a candidate that was drop
 about this line. Take the rule `Acquire(token = token)`, and an action that chooses a token only if
 the lock is free. It explains a second grant by doing nothing, and never looks at that token.
 
-So each event of a trail (trail.py) is compared with its steps: these must spell a plan of its rule,
-and have the logged arguments. That needs no interpreter, so it is done for every line. Lines with
-the same outcome share one `LineUse`, and account.py reports from their counts.
+So each event of the explanation (trail.py) is compared with its steps: these must match a plan of
+its rule, and have the logged arguments. That needs no interpreter, so it is done for every line.
+Lines with the same outcome share one `LineUse`, and account.py reports from their counts.
 """
 
 from __future__ import annotations

@@ -1,13 +1,14 @@
 """Finds constant offsets of the nodes' clocks, for `max_offset` of a binding.
 
-Only an ordinary validation with given offsets accepts. Its offsets come from
+A log is accepted only by an ordinary validation with fixed offsets. These come from
 
 1. a guess (interleavings.py), which takes about one pass over a correct log;
 2. a search of all orders, which narrows the zone of possible offsets. If none is left, no offsets
    explain the log. If the centre of the zone fails, its halves are searched in turn.
 
-Nodes that seldom interact have too many cuts. Their log is still rejected if an `uncertainty` as
-large as the limit does not explain it, since that search skips the orders of independent events.
+Nodes that seldom interact have too many consistent cuts. Their log is still rejected if an
+`uncertainty` as large as the limit does not explain it, since that search skips the orders of
+independent events.
 """
 
 from __future__ import annotations

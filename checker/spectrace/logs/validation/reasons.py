@@ -1,10 +1,6 @@
 """Puts into words why `validate` rejects a line of a log, and which steps were possible instead.
 
-A *binding* is the user's file that maps lines to steps of the spec, and an *event* is a line as the
-binding reads it. The search keeps every *configuration* that the events so far allow: a state of
-the spec, with the messages in flight.
-
-When no configuration explains an event, the search runs that event again, and leaves a *note*
+When no configuration explains an event, the search runs that event again, and records a note
 wherever a candidate step fails (`RejectionNote` in configs.py). There may be hundreds. The user
 wants the step that came closest, so the kinds of notes are ranked: that a step was taken but left
 another value says more than that another step was disabled. A note's `call` is the binding's call

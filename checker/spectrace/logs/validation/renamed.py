@@ -2,8 +2,9 @@
 
 A line may lack an argument or a compared field, and then any value fits. That hides a bug if the
 value is there, as `order_id` in place of `order`. So it is a gap if no line of a rule has a field
-that the rule needs, and these lines have a *stand-in*: a field that nothing reads there, and that
-could hold the value. A field that comes with the needed one in other lines, like a time, is none.
+that the rule needs, and these lines have a stand-in: a field that nothing reads there, and that
+could hold the value. A field that comes with the needed one in other lines, like a time, does not
+count.
 """
 
 from __future__ import annotations

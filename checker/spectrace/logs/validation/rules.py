@@ -15,9 +15,9 @@ step of a process that was killed before it could log it.
 
 A plan (plans.py) is a sequence of *items*, each a choice of *calls*, which are actions with their
 arguments. `A; (B | C)?` has two items and three calls. An item's own `kind` says how often it is
-taken: it is empty for exactly once, so any other may mean no step. `A{n}(v = xs[i])` has n *rounds*
-numbered by `i`; its item has a `count`, and its call is `indexed`. The plan `receive` stands for
-the handlers of the message that the event received, whose calls are `only_received`.
+taken: it is empty for exactly once, so any other may mean no step. `A{n}(v = xs[i])` has n
+iterations, numbered by `i`; its item has a `count`, and its call is `indexed`. The plan `receive`
+stands for the handlers of the message that the event received, whose calls are `only_received`.
 
 An event is decoded once, for all states that the search tries. All expressions of the binding are
 checked here, before the first line is read. A `Getter` is a compiled expression over the fields of

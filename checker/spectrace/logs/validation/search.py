@@ -6,9 +6,8 @@ spec, the messages in flight by their ids, the silent steps used, and the events
 they may happen later.
 
 `happen` lets one event happen, after any *hidden* steps, which left no line; `orders.py` decides
-which event is next, and plan_runner.py runs the steps. The user's *binding* is the file that gives,
-for each kind of line, a *plan*: the steps of the spec that it stands for. It allows two sorts of
-hidden steps:
+which event is next, and plan_runner.py runs the steps. The binding allows two kinds of hidden
+steps:
 
     [[silent]]   steps that the code does not log, within budgets: `run` in a row, `limit` in all
     [unlogged]   the *last step* of a process that was killed before it could log it. It comes
@@ -21,11 +20,11 @@ index of the later events, is complete. validate.py runs one after the other.
 
 Subclasses in ../spec/ and ../tla/ add messages, footprints (read and write sets) and a shortcut.
 
-The *position* of an event (`seq`) is its index in the order of reading. A variable is *unread* if
-it decides no step and no comparison with the log (footprints.py). A *diagnosis* repeats a failed
-part of the search to explain the rejection; only then is `notes` a list, which collects why each
-step did not match. A *cut* records that configurations were dropped at a limit, after which the
-search can accept but not reject.
+An event's position (`seq`) is its index in the order of reading. A variable is `unread` if it
+decides no step and no comparison with the log (footprints.py). Only during a diagnosis is `notes` a
+list, which collects why each step did not match. `refusals` collects what has disabled steps:
+properties, evaluation errors, and messages that their receiver could not handle. Once
+configurations were dropped at a limit, the search can accept but not reject.
 
 The caller keeps the frontier, calls `advance` for each event, and then `finish`. For one event:
 

@@ -1,7 +1,7 @@
 """Reads the sizes of the spec's instance from a log, before the log is validated.
 
-The instance must have all the nodes and numbers that occur in the log. The user's binding, a TOML
-file, can say where to find them:
+The instance must have all the nodes and numbers that occur in the log. The binding can say where to
+find them:
 
     [sizes]
     Server = { from = "id", also = ["spare"] }    the names in the field `id`, and one more

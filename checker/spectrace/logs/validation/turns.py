@@ -1,8 +1,9 @@
-"""Shares the time between the search that keeps all candidates and its two rivals.
+"""Schedules the portfolio of `validate`: breadth-first search, depth-first search and the solver.
 
-That search (validate.py) leads, and pauses within costly events. Then the search for a single
-explanation (depth_first.py) and the solver each get a turn. Whichever decides first ends the others
-by raising `Ended`. Turns are counted in work, so every run has the same winner.
+The breadth-first search (validate.py) keeps all candidates, and pauses within costly events. Then
+the depth-first search for a single explanation (depth_first.py) and the solver each get a turn. The
+first with a verdict stops the others by raising `Ended`. Turns are measured in work instead of
+time, so every run has the same winner.
 """
 
 from __future__ import annotations
@@ -43,7 +44,7 @@ class Leader(Protocol):
 
 
 class Turns[Result]:
-    """The rivals in one run of a validation. `solver` yields amounts of work, and its result."""
+    """The other searches of one portfolio. `solver` yields amounts of work, and its result."""
 
     # The leading search sets this. It returns a search, and a function that makes its result.
     start_depth_first: Callable[[type[DepthFirst]], tuple[DepthFirst, Callable[[], Result]]]
@@ -63,7 +64,7 @@ class Turns[Result]:
         self.pauses = 0
 
     def pause(self, search: LogSearch, takes_turns: bool, counts: Counter[int]) -> None:
-        """Gives the rivals a turn. `counts` has the pauses by position. Raises Ended."""
+        """Gives the other searches a turn. `counts` has the pauses by position. Raises Ended."""
         search.next_pause = search.rounds + search.enabled_steps + PAUSE_STEPS
         self.pauses += 1
         counts[search.position] += 1
@@ -77,7 +78,7 @@ class Turns[Result]:
         self.resume_solver(SOLVER_WORK * min(counts[search.position] ** 2, MAX_SOLVER_SHARE))
 
     def finish(self) -> None:
-        """Gives the rivals their last turns, after the leader has reached a limit. Raises Ended."""
+        """Gives the other searches a last turn, once the main one is at a limit. Raises Ended."""
         for kind in (DepthFirst, Repairing):
             if accepted := self._resume(kind, 0, LAST_ALLOWANCE):
                 raise Ended(accepted)

@@ -1,49 +1,33 @@
 """Validates a log against a spec: runs the searches of `spectrace validate`, and gives the verdict.
 
-The *binding*, a TOML file, says which steps each line stands for. A search (search.py) keeps the
-*frontier* of all configurations, states with messages in flight, that the events so far allow. A
-log may leave open the order of events, and steps that wrote no line. Trying all that is costly, so
-searches of growing cost run until the verdict is certain:
+A search (search.py) keeps the frontier of all configurations that the events so far allow. A log
+may leave open the order of events, and steps that wrote no line. Trying all that is costly, so
+searches of growing cost run until the verdict is sound:
 
 1. The *cheap* search streams the log, keeps only the frontier and the last events, and tries
    alternatives only where it is stuck. If it accepts, or there were no alternatives, that is final.
-2. Otherwise a *complete* search reads the log again. It skips orders of events whose *footprints*,
-   their read and write sets, do not conflict. The faster variant, which *defers* events
-   (orders.py), is tried first.
+2. Otherwise a *complete* search reads the log again, with an index of all events (`Lookahead`). It
+   is `thorough`: it also tries alternatives where it is not stuck. Its partial-order reduction
+   skips orders of events whose footprints (read and write sets) do not conflict. The faster
+   variant, which defers events (orders.py), is tried first.
 3. Footprints leave out what only properties read. So if a property has refused a step, the search
    is repeated with the orders and the variables that the property can tell apart.
 
-Once any of these keeps many configurations, it takes turns with a search for a single explanation,
-and with the solver if the language has one (turns.py). Silent steps are first tried only where an
-event can notice them (postponing.py). If one links all ids, the deferring search first runs with
-the conflicts of the lines alone, and takes it only before a line that fails. That can only accept.
+Once any of these keeps many configurations, it runs in a portfolio with a depth-first search, and
+with the solver if the language has one (turns.py). Silent steps are first tried only where an event
+can notice them (postponing.py). If one links all ids, the deferring search first runs with the
+conflicts of the lines alone, and takes it only before a line that fails. That can only accept.
 
 A server with clients gets ../spec/clients.py first. internals/architecture.md lists all searches.
 
 The binding's `at_end` is one more event, without fields, which follows all others.
 
 A failure is inconclusive if the last search reached a limit, unless the event is *refuted*: wrong
-in every order and state, as with a value outside its type. A *position* (`seq`) is the index of an
-event in the order of reading.
+in every order and state, as with a value outside its type.
 
 To sort the events, the cheap search reads ahead only so far. Then it takes an event whose cause it
 has not seen (`gave_up_waiting`). If that cause comes later (`misordered`), the order was wrong, and
 not even an acceptance is final.
-
-More words that this file uses:
-
-    hidden step   a step that left no line. The binding allows these by `[[silent]]` rules, and
-                  by `[unlogged]` for the last step of a process that was killed
-    lookahead     an index of all events by their footprints, made in a separate pass
-    thorough      a search that also tries alternatives where it is not stuck. With a lookahead
-                  it is complete
-    reorders      the log may allow other orders of events than that of reading
-    waiting       the events that a configuration has read, but postponed
-    first_open    the position before which some order explains all events
-    refusal       what has ruled out a step: a property, an evaluation error, or a message that
-                  its receiver could not handle
-    kind          the `EventRule`, the rule of the binding, that an event matches
-    followed      a log that is still being written, at whose end the search waits for more
 """
 
 from __future__ import annotations

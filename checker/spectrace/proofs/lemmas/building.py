@@ -1,4 +1,4 @@
-"""Builds the terms over some variables, each with a cost that says how far-fetched it is.
+"""Builds the terms over some variables, each with a heuristic cost.
 
 They are the spec's variables, the parts of the quantified ones, and what fields and indices lead to
 from there. With a message `m`, the term `phase[m.file.writer]` costs nothing, and

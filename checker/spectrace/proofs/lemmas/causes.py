@@ -2,7 +2,7 @@
 
 The solver fills the rest of the state at random, so many true clauses exclude it by accident. A
 useful one speaks of the causes. As in the lifting of IC3, these are an unsatisfiable core of the
-query "the *cells* of the state have their values, and the same step does not fail".
+query "the entries (`cells`) of the state have their values, and the same step does not fail".
 
 A cell is named by a path: ("token", Worker1) for `token[Worker1]`, and ("messages Put", 0, 2) for
 the third field of the first `Put`.

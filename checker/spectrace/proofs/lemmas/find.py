@@ -7,12 +7,11 @@ If there is no proof in the end, the user should still get something to go on wi
 are inductive so far, and a counterexample to induction (*CTI*) in spite of them. So parts of the
 time limit are held back for these. Of two minutes, the search gets at most 105 seconds.
 
-A proof consists of *queries* to the solver, such as "does this action preserve that invariant?",
-where the invariant is the query's `target`. Each ends as "proved", "refuted" or "unknown". An
-`Attempt` (../induction.py) makes a `Proof` in two parts: `ask` encodes and answers the queries, and
-`finish` examines the counterexamples. If `proof.stopped` is set, `finish` first asks the unknown
-queries again, so this module clears that flag to save the time. `proof.counterexample` is a real
-violation, from an initial state; `proof.cti` need not be reachable.
+A query's `target` is the invariant that it is about. An `Attempt` (../induction.py) makes a `Proof`
+in two parts: `ask` encodes and answers the queries, and `finish` examines the counterexamples. If
+`proof.stopped` is set, `finish` first asks the unknown queries again, so this module clears that
+flag to save the time. `proof.counterexample` is a real violation, from an initial state;
+`proof.cti` need not be reachable.
 
 Every `end` is a deadline on the clock `perf_counter`.
 """

@@ -1,8 +1,8 @@
 """Tells the user which parts of a spec the lemma search cannot talk about.
 
 Found lemmas consist of generated conditions (atoms), and no atom covers, say, a quotient or a
-product of unknowns. If the proof needs such a *gap*, the lemma has to be written by hand. The
-texts appear in a note before the search, and after `cannot express:` in the report of a failed one.
+product of unknowns. If the proof needs such a part, the lemma has to be written by hand. The texts
+appear in a note before the search, and after `cannot express:` in the report of a failed one.
 """
 
 from __future__ import annotations

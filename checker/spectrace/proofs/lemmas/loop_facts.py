@@ -1,8 +1,7 @@
-"""Lists the routine facts (facts.py) about a loop whose rounds are steps (../loop_steps.py).
+"""Lists the routine facts (facts.py) about a loop whose iterations are steps (../loop_steps.py).
 
-an invariant     of the spec, which often holds between two rounds as well
-an accumulator   left + paid + Pay.total == funds
-a reset          Pay.looping or Pay.total == 0
+an invariant of the spec, which often holds between two iterations as well an accumulator left +
+paid + Pay.total == funds a reset Pay.looping or Pay.total == 0
 """
 
 from __future__ import annotations

@@ -1,9 +1,9 @@
 """Strengthens the claims of a spec with clauses until they are inductive in small instances.
 
 A *target* is a claim or a clause. If a step breaks it, the simplest clause that excludes the state
-before the step is assumed. Once no step does, the clauses that the proof has used, its *core*,
-become targets. The core must suffice in several instances first, so that no time is spent on
-clauses that help only at the smallest size.
+before the step is assumed. Once no step does, the clauses in the unsatisfiable core become targets.
+The core must suffice in several instances first, so that no time is spent on clauses that help only
+at the smallest size.
 
 If no clause excludes that state, none can exclude its successor and be inductive. So the successor
 is admitted as a sample, which removes the target and all clauses that are wrong in the same way.

@@ -1,8 +1,8 @@
-"""Asks the SAT solver whether a step of one small instance can break a target.
+"""Asks the SAT solver whether a step of one small instance can break a claim or a clause.
 
-A *target* is a claim of the spec or a clause. Each formula is encoded once, behind a *switch*: a
-variable that implies it. A query assumes some switches, so the solver keeps what it has learned.
-To ask whether A and B preserve Mutex, it assumes "A before", "B before" and "Mutex fails after".
+Each formula is encoded once, behind an activation literal (`switch`) that implies it. A query
+assumes some of these literals, so the solver keeps what it has learned. To ask whether A and B
+preserve Mutex, it assumes "A before", "B before" and "Mutex fails after".
 """
 
 from __future__ import annotations

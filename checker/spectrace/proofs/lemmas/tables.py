@@ -1,6 +1,6 @@
 """Evaluates terms in all sampled states at once.
 
-A *table* has a row for each state and each choice of values for some variables. A *column* has the
+A table has a row for each state and each valuation of some quantified variables. A column has the
 value of a term in each row, as a number that stands for it. An operator is called once for each
 distinct combination of operands, and a term with one variable is computed only in that variable's
 own table.

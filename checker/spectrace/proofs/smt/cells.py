@@ -1,4 +1,4 @@
-"""Lays out a state as a *row* of Boolean solver variables, and converts between bits and values.
+"""Lays out a state as a vector of Boolean solver variables, and converts between bits and values.
 
 Proofs for one instance are purely Boolean. Expressions work on the structured symbolic values of
 terms.py, so the bits before a step are read as such values, and the new values are written as bits:
@@ -19,8 +19,8 @@ So `x: (0..2)?` has the bits `x?`, `x=0`, `x=1` and `x=2`. `CellReader._read`, `
 all walk this layout, and must agree on it.
 
 Invariants: unused bits are false (the payload of none, items beyond the length of a sequence, empty
-slots), and a row satisfies the constraints in `rules` exactly if it encodes a value. So equal rows
-are equal values, and equal values have equal rows up to the order of slots.
+slots), and a vector satisfies the constraints in `rules` exactly if it encodes a value. So equal
+vectors are equal values, and equal values have equal vectors up to the order of slots.
 """
 
 from __future__ import annotations

@@ -6,13 +6,12 @@ clients, an action `enter(c: Client)` has three rules. The branches of an `if` a
 rule where possible. template.py joins the rules into the transition relation.
 
 The program must be total (spec/lower/lowering.py): a Check statement precedes each operation that
-may be undefined. A failing Check gives a *fault*, which here means an evaluation error of the spec,
-with the condition under which it is reached.
+may be undefined. A failing Check gives an evaluation error (in `faults`), with the condition under
+which it is reached.
 
 A `Bit` is a Python bool or a Boolean term of Z3, so `guard is False` means that a path is known to
 be impossible. A `Sym` is a value of the spec with Bits at its leaves (terms.py), and a `Mask` is a
-set with a Bit for each possible element. `choose(c, a, b)` is `a if c else b`. An *identity* is a
-member of a symmetric sort, such as the client c1.
+set with a Bit for each possible element. `choose(c, a, b)` is `a if c else b`.
 """
 
 from __future__ import annotations

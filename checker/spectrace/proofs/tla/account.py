@@ -2,7 +2,7 @@
 
 A user who reads `holds` will assume that it covers the whole `.cfg` file. But a proof by induction
 skips a liveness PROPERTY, for example, and a proof for any size does not look for deadlocks. So
-each such part gets an *entry* (`NotChecked`) with a reason and a remedy. The list is found by
+each such part gets a `NotChecked` entry with a reason and a remedy. The list is found by
 subtraction: all that the configuration has, minus what the `Theorem`, the statement of what was
 proved, mentions. An entry is *intended* if the user has asked for the omission.
 

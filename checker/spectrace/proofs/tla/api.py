@@ -5,9 +5,9 @@ allow more than the module does. So the TLA+ evaluator (the interpreter of `chec
 word. `prove_module` takes these steps:
 
 1. `translate` makes an `Attempt`, which is one translation. The first is the easiest to prove: it
-   takes the ranges of numbers from a type invariant (*guessed ranges*), and may take a bag
-   (multiset) as the set of its elements. If one of these may have caused a failure, `_prove` makes
-   another attempt without it.
+   takes the ranges of numbers from a type invariant, and may take a bag (multiset) as the set of
+   its elements. If one of these may have caused a failure, `_prove` makes another attempt without
+   it.
 2. `Attempt.run` calls the prover. A counterexample, or a counterexample to induction (*CTI*),
    counts only after the evaluator has replayed it. Otherwise the result gets a `doubt`: a text that
    says why the verdict is `unknown`.
@@ -19,9 +19,8 @@ word. `prove_module` takes these steps:
 4. With `--write`, found lemmas are stored, and files are written with which TLC tests the
    induction.
 
-Throughout, *configured* means with the constants of the `.cfg` file, and *unbounded* means for all
-values of the constants that can be left arbitrary (constants.py). A *family* is a constant set of
-sets, such as `Quorum`. TOP is the greatest number in the finite instances that stand in for `Nat`.
+constants.py decides which constants an unbounded proof leaves arbitrary. TOP is the greatest number
+in the finite instances that stand in for `Nat`.
 
 A `result` is a `TlaProof`, which most methods here change in place. `result.translated` is the
 prover's own result about the translation: `Inductive`, with a `Proof`, or `Bounded`, from bounded

@@ -6,17 +6,15 @@ may find a trace with four nodes although three are configured. So `Decoder` con
 the trace to TLA+, `TlaInstance` loads the module with those constants, and `confirm` replays the
 trace with the TLA+ evaluator. The audit of a proof (audit.py) uses the same classes.
 
-A *sort* is a constant set of any size, such as `Node`. A *family* is a constant set of its subsets,
-such as `Quorum`, for which finite instances of the translation take the majorities. A *frozen*
-constant is one that the translation keeps in a variable that never changes.
+constants.py lists the kinds of constants. For a family such as `Quorum`, finite instances of the
+translation take the majorities. A frozen constant is kept in a variable that never changes.
 
 The evaluator cannot list `Nat`, so quantifiers range over `0..TOP`, where TOP is one more symbol. A
 failure that may be due to that end is not confirmed (`may_depend_on_top`).
 
 A trace `is_from_start` if it begins in an initial state. Otherwise it is a counterexample to
-induction (CTI), which begins in any state that satisfies the invariants. A *claim* is an invariant
-or action property to be proved. `Instance`, `TypedModel` and `TypedState` belong to the
-translation; `Model`, `State` and `Term` to TLA+.
+induction (CTI), which begins in any state that satisfies the invariants. `Instance`, `TypedModel`
+and `TypedState` belong to the translation; `Model`, `State` and `Term` to TLA+.
 """
 
 from __future__ import annotations

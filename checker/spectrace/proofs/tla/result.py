@@ -11,10 +11,7 @@ it with what api.py has checked with the TLA+ evaluator. The verdict is the firs
 4. otherwise the prover's verdict stands.
 
 The prover's result is `Inductive` for a proof by induction, and `Bounded` for a check up to some
-depth. A proof consists of *queries*, mostly one for each property and action, which the solver has
-"proved" or "refuted", or left "unknown". The *configuration* is TLC's `.cfg` file, and its
-*constraint* limits the states. An *omission* is something that the verdict does not cover; the
-configuration can declare it as intended.
+depth.
 
 The text has these parts in order: the verdict with its *claim*; the *scope*, which says what was to
 be proved under which assumptions; the cost; the warnings; and then either the counterexample, or

@@ -16,11 +16,9 @@ There is one configuration with the user's constants, and up to two with other, 
 has its own last three definitions, whose sets come from sample_states.py. `Near` is needed only if
 `Arbitrary` is a sample.
 
-The prover works on a *translation* of the module into spectrace's typed language. A `Bridge` holds
-the module's constants and that translation, and `Theorem` says what was proved. A constant is
-*arbitrary* if the proof is for any value of it, as for `Node` of any size. *Sizes* map such
-constants to numbers, as in `{"Node": 3}`. They may include TOP, the number at which finite
-instances of the translation cut off `Nat`.
+A `Bridge` holds the module's constants and its translation, and `Theorem` says what was proved.
+`sizes` maps the constants that the proof leaves arbitrary to numbers, as in `{"Node": 3}`. They may
+include TOP, the number at which finite instances of the translation cut off `Nat`.
 """
 
 from __future__ import annotations

@@ -16,10 +16,10 @@ dependence.py classifies the expressions. With a set of orders `paid`, in an act
     paid         SLICED   is a collection with a slice for each key
 
 In a property, `paid == {}` is EVERY, a condition on all keys, and `paid != {}` is SOME, a condition
-on at least one. FREE and OWN are *plain*. `classifier.classify` raises CouplingError for what fits
-no class, such as `len(paid)`, and `classifier.plain` also for what is not plain. So both are often
-called only as checks. A `Scope` has the class of each local name, and says whether there is a key
-in scope (`has_key`). `scope.open_key(name)` makes the key in that name the key in scope.
+on at least one. `classifier.classify` raises CouplingError for what fits no class, such as
+`len(paid)`, and `classifier.plain` also for what is neither FREE nor OWN. So both are often called
+only as checks. A `Scope` has the class of each local name, and says whether there is a key in scope
+(`has_key`). `scope.open_key(name)` makes the key in that name the key in scope.
 
 If `check_independence` passes, the behaviours of an instance with any number of keys are exactly
 the interleavings of behaviours of the instance with one key, and a property holds if and only if it

@@ -1,20 +1,14 @@
 """Prepares a binding for checking a log key by key, and splits each line into its key and the rest.
 
-A *binding* says which steps of the spec a line stands for, and what to compare. With
-`per = "Order"` in it, each order is a *key*: a log of a million orders is checked as a million
-short logs, in an instance that has one order. That is valid only if the keys share nothing. So
-whatever would couple them is refused, such as a budget of faults, or a comparison that reads
+With `per = "Order"` in the binding, each order is a key: a log of a million orders is checked as a
+million short logs, in an instance that has one order. That is valid only if the keys share nothing.
+So whatever would couple them is refused, such as a budget of faults, or a comparison that reads
 several keys.
 
 Apart from its key, one line is much like another. A *reading* is what a line says with the key left
 out: `{"ev": "pay", "order": "a"}` and `{"ev": "pay", "order": "b"}` have the same one. It is
 decoded once for all lines with the same *signature*, which consists of the line's rule and the
 values of the other fields that the rule uses. keyed_search.py caches its results by reading.
-
-A binding is a TOML file. Each of its [[event]] *rules* matches some lines. The rule's *plans* are
-the sequences of action *calls* that such a line may stand for, and `before` and `after` compare its
-fields with the spec's state. [[silent]] rules allow steps that are not logged. *Faults* are the
-crashes, lost messages and the like that an instance permits, each up to its *budget*.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
 """Builds the first-order formulas of a proof by induction for any size. induction.py solves them.
 
-A *query* (../plan.py) asks whether something can go wrong, as in "can this action make that lemma
-false?". It is split into *cases*, one for each path through the action's branches (steps.py). A
-case is a list of formulas that should be unsatisfiable:
+A query (../plan.py) asks whether something can go wrong, as in "can this action make that lemma
+false?". It has one verification condition, a `Case`, for each path through the action's branches
+(steps.py). That is a list of formulas that should be unsatisfiable:
 
     [the lemmas and invariants in an arbitrary state, *the conditions of the path, not the goal]
 
@@ -12,10 +12,11 @@ is the one to assert.
 
 Maps are often encoded as relations (terms/state.py). Their *totality*, that every key has a value,
 puts an `exists` below a `forall`, on which the solver may not terminate. So `formulas` asserts it
-only for the constants of the case, and the full axioms are kept in `last_axioms`.
+only for the constants of the path, and the full axioms are kept in `last_axioms`.
 
 Invariant: all axioms are true in every state at every size. So a query is proved if each of its
-cases is unsatisfiable with any of them; a model may be infinite, or violate one that was left out.
+conditions is unsatisfiable with any of them; a model may be infinite, or violate one that was left
+out.
 """
 
 from __future__ import annotations

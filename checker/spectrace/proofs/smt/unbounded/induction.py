@@ -1,22 +1,22 @@
 """Gets the solver to answer the queries of a proof by induction for any size.
 
-A query, such as "can this action break that lemma?", has a *case* for each path through the action:
-a list of first-order formulas (encoding.py). Its status is "proved" if every case is unsatisfiable,
-"refuted" if one has a model, and else "unknown". Its `target` is the name of the property. These
-kinds of query (../plan.py) get special treatment here:
+A query, such as "can this action break that lemma?", has a verification condition (`Case`) for each
+path through the action: a list of first-order formulas (encoding.py). Its status is "proved" if all
+are unsatisfiable, "refuted" if one has a model, and else "unknown". Its `target` is the name of the
+property. These kinds of query (../plan.py) get special treatment here:
 
     PRESERVED   can an action make the target false? Most queries are of this kind
     START       can an initial value have an evaluation error?
     IMPLIED     can the target be false where the others hold? If not, it needs no more queries
     POSSIBLE    can an action be enabled? "refuted" means that it can. It only decides on a warning
 
-The logic is undecidable, and success often depends on leaving things out. So each case gets several
-attempts, the cheapest first:
+The logic is undecidable, and success often depends on leaving things out. So each condition gets
+several attempts, the cheapest first:
 
 1. if the encoding has integers, E-matching (matching.py) on the lemmas that the *hints* name, which
    are comments such as `# A uses B, C` in the spec;
 2. a short call of the solver with *local totality*: maps, which are often encoded as relations, are
-   known to have a value only at the constants of the case;
+   known to have a value only at the constants of the condition;
 3. the clauses of matching with the solver's own settings, which also finds instances in models;
    matching with other seeds for a hint, with the shorter lemmas, and deeper, if need be in a
    `second` encoding with integers; then an instance of small sizes, which may refute the query or
@@ -26,7 +26,7 @@ attempts, the cheapest first:
 5. long calls of the solver with several random seeds, at last with all axioms.
 
 `_try_quickly` makes attempts 1 and 2, `_try_thoroughly` goes on to the matching of 4, and `_decide`
-does the rest. Before them all comes the `Strategy` that has proved the case before (strategies.py).
+does the rest. Before them all comes the `Strategy` that has proved it before (strategies.py).
 
 Every attempt uses only some of the hypotheses and axioms, so `unsat` from any of them is a proof. A
 model found without the `last_axioms`, such as that every key has a value, may be spurious.

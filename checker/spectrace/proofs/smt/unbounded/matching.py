@@ -5,10 +5,10 @@ ends on them. So the formulas are turned into clauses with triggers (solving/cla
 solver only matches these, to a limited depth. Its steps are limited instead of its time, so that
 the load of the machine does not matter. This never refutes a query.
 
-The unit of work is a *case*: the list of formulas for one path through an action, which ends with
-the negated goal. The *hypotheses* in it are the lemmas and invariants. An `Attempt` says which of
-them to use, and with how much effort (solving/hints.py). All cases share the axioms and hypotheses,
-so these are translated only once.
+The unit of work is a `Case`, the verification condition of one path through an action, which ends
+with the negated goal. The *hypotheses* in it are the lemmas and invariants. An `Attempt` says which
+of them to use, and with how much effort (solving/hints.py). All paths share the axioms and
+hypotheses, so these are translated only once.
 """
 
 from __future__ import annotations

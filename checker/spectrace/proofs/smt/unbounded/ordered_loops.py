@@ -7,8 +7,8 @@ Such a proof keeps no order of messages, so sends commute. Appends become one co
             log += [q[i]]               if q[i] > 0
             send M(q[i])                    send M(q[i])
 
-That is equivalent if no round reads what another appends or sends. Any other loop is refused here,
-and a proof for any size takes its rounds as steps (../../loop_steps.py).
+That is equivalent if no iteration reads what another appends or sends. Any other loop is refused
+here, and a proof for any size takes its iterations as steps (../../loop_steps.py).
 """
 
 from __future__ import annotations

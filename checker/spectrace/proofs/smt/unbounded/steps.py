@@ -2,24 +2,24 @@
 
 Execution starts in an arbitrary state, and yields *paths*, each with a condition and a new state
 (paths.py). Parameters, the received message and choices are fresh constants of the solver. A path
-forks at an `if`, and for each *alternative* of such a value: an optional parameter is either `none`
-or a constant. Where an evaluation error is possible, a further path goes to `self.faults`, and the
-proof must show that none of those can be taken.
+forks at an `if`, and for each variant of such a value: an optional parameter is either `none` or a
+constant. Where an evaluation error is possible, a further path goes to `self.faults`, and the proof
+must show that none of those can be taken.
 
 Unless the spec counts a kind of message (copies.py), receiving it from a bag or channel forks too:
 another copy may remain, or this was the last one.
 
-A *fault* is a crash or stop of a process, or the loss or duplication of a message; only
-`self.faults` means evaluation errors. The number of crashes is not limited, stopped processes may
-continue, and the spec's `bound` on states is ignored. This only adds steps, so proofs remain valid.
+Despite its name, `self.faults` has nothing to do with crashes and losses. The number of crashes is
+not limited, stopped processes may continue, and the spec's `bound` on states is ignored. This only
+adds steps, so proofs remain valid.
 
 The base classes have assignments and `send` (writing.py), `for` (loops.py), and these helpers:
 
     _here(path)                evaluates expressions in the state at the end of a path
-    _require(path, c)          goes on where c holds, and adds the other case to `self.faults`
+    _require(path, c)          goes on where c holds, and adds the other path to `self.faults`
     _require_defined(path, e)  does that for the condition that evaluating e is no error
 
-In contrast, `path.assume(c)` just drops the other case, as the spec's `require` statement does.
+In contrast, `path.assume(c)` just drops the other path, as the spec's `require` statement does.
 `self.theory` encodes types and values for the solver, and `self.decl` is the declaration of the
 instance, which lists its faults. A suffix such as `#fault` keeps a name apart from the spec's own.
 """

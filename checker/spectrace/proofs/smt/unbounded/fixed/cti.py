@@ -2,8 +2,9 @@
 
 It is one step of unrolling.py from any state in which the properties hold. But the solver may put
 all numbers into a set, which nobody can list. So the elements of such a set must be among a few
-*candidates*, fresh values that are read from the model, and likewise the messages in the network.
-Their number grows from 0, so the first CTI is a small one. The reference interpreter confirms it.
+fresh constants, whose values are read from the solver's model, and likewise the messages in the
+network. Their number grows from 0, so the first CTI is a small one. The reference interpreter
+confirms it.
 """
 
 from __future__ import annotations

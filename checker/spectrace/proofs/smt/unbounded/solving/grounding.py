@@ -2,13 +2,13 @@
 
 This is a fallback of proofs for any size. The solver's own instantiation is quick or does not end,
 depending on its random seed, once a sort has an `exists` below a `forall`. So here the solver gets
-no quantifiers. Each quantified subformula is replaced by a Boolean *switch*. That of an `exists`
-implies its body at fresh constants, the *witnesses*. That of a `forall` implies the instances that
-have been added so far, at first none. Then this is repeated:
+no quantifiers. Each quantified subformula is replaced by an activation literal (`switch`). That of
+an `exists` implies its body at fresh Skolem constants, its witnesses. That of a `forall` implies
+the instances that have been added so far, at first none. Then this is repeated:
 
 1. Solve. If the answer is `unsat`, so are the formulas.
 2. Read the model into a NumPy table for each relation, and evaluate in these every `forall` whose
-   switch is true.
+   literal is true.
 3. Add some instances that are false. If there are none, give up.
 
 The search is fair: it introduces a witness only when all universal formulas hold of the elements so
@@ -21,9 +21,9 @@ constant with the index `~t`.
 Invariant: the solver gets only instances of the formulas, with a fresh constant for each `exists`.
 So its `unsat` is sound, whichever instances are chosen. No model is ever reported.
 
-For example, `forall x. exists y. r(x, y)` is at first a bare switch s. A model in which the
-constant c has no such y adds the instance `s implies t`, and `t implies r(c, w)` for a new switch t
-and a witness w of age 1. The trees are in negation normal form, so implications in this one
+For example, `forall x. exists y. r(x, y)` is at first a bare literal s. A model in which the
+constant c has no such y adds the instance `s implies t`, and `t implies r(c, w)` for a new literal
+t and a witness w of age 1. The trees are in negation normal form, so implications in this one
 direction suffice.
 
 Sorts, relations and constants are indices into the lists of a `Signature`. A variable is the number

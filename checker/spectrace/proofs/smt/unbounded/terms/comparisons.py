@@ -11,16 +11,7 @@ terminating. So a `Formula` has one form for where it is asserted (`pos`) and on
 negated (`neg`), and these are chosen so that the solver sees a universal quantifier in both. For
 two picks, `a == b` is "every x is both or neither" if asserted, and "some x is both" if negated.
 
-Both forms mean the same in a real state. The other values are:
-
-    Formula            a Boolean
-    Numeral            a number literal, which takes its sort from the other operand
-    Opt                an option: the formula `present`, and a `value`, None if certainly absent
-    Parts              a record, or a tuple if its `name` is empty
-    SymbolicUnion      a union of records, as an `Opt` for each record's name
-    Members            a set, as its test `has(x)`
-    SymbolicMap        a map, as its lookup `at(key)`
-    SymbolicSequence   a `length` and a lookup `at(i)`; `items` is None if it is certainly empty
+Both forms mean the same in a real state. shapes.py describes the other classes of values.
 
 A collection may also have a *box*, its `term`: a solver's term that stands for it as a whole
 (boxes.py). A range of numbers may be encoded as an abstract total order. If that does not suffice,

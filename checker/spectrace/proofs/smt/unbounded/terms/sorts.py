@@ -1,13 +1,13 @@
 """Translates the types of a spec to solver sorts without fixed sizes, for a proof for any size.
 
-A sort of the spec is uninterpreted. A range of numbers (an *ordered type*) becomes an uninterpreted
-sort with a total order, which keeps many queries decidable. If the spec needs arithmetic,
-`NeedsIntegers` is raised, and the encoding starts again with integers for all ranges.
+A sort of the spec is uninterpreted. A range of numbers becomes an uninterpreted sort with a total
+order, which keeps many queries decidable. If the spec needs arithmetic, `NeedsIntegers` is raised,
+and the encoding starts again with integers for all ranges.
 
-Compound types get no sort. Their values are split into scalars, once for each *alternative*, or
-form that they can take. A `(Node, Ballot)?` has two: `none` without scalars, and a pair with two. A
-quantifier over the type becomes one for each alternative. A collection counts as one scalar, its
-*box* (boxes.py).
+Compound types get no sort. Their values are split into scalars, once for each variant
+(`alternatives`). A `(Node, Ballot)?` has two: `none` without scalars, and a pair with two. A
+quantifier over the type becomes one for each variant. A collection counts as one scalar, its *box*
+(boxes.py).
 
 `Sorts` is the first of a chain of classes that ends in `Theory` (../theories/theory.py). The
 methods from `boxes` on are placeholders, which that chain overrides.

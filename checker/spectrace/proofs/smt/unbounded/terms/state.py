@@ -14,8 +14,8 @@ ever (../epr.py). Their axioms allow at most one value for a key. *Totality*, th
 asserted only for the terms of a query, and for all keys only as a last resort; `lookups` lists the
 relations that need it. With integers, queries are undecidable anyway, so all maps are functions.
 
-A relation takes only scalars. So a key or element of a compound type gets symbols for each
-*alternative* of that type, which is a form of its values, such as `none` for an option (sorts.py).
+A relation takes only scalars. So a key or element of a compound type gets symbols for each variant
+of that type, such as `none` for an option (sorts.py).
 """
 
 from __future__ import annotations

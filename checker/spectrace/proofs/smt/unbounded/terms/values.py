@@ -11,20 +11,11 @@ real state, which has exactly one such x. Likewise, `a if c else b` (`merge`) is
 parts of the values, down to formulas.
 
 `decompose` splits a value into the scalars that a relation can take as arguments, once for each
-*alternative* of its type, such as `none` or a value for an option. A collection is one scalar, its
-*box*: a term that stands for it as a whole (boxes.py).
+variant of its type, such as `none` or a value for an option. A collection is one scalar, its *box*:
+a term that stands for it as a whole (boxes.py).
 
 A `Formula` has two equivalent Z3 terms: `pos` to use where it is asserted, and `neg` where it is
-negated. It is `plain` if they are the same. The other classes of `Value` (shapes.py) are:
-
-    Term, Numeral      a Z3 term; a number literal, whose sort depends on its use
-    Cut, Pick          `ge(x)` is "x <= v" and `gt(x)` is "x < v"; `at(x)` is "x == v"
-    Opt                an option: the formula `present`, and a `value`, None if certainly absent
-    Parts              a record with its `name`, or a tuple
-    SymbolicUnion      an Opt for each kind of record that it may be
-    Members, Multiset  a set, as the predicate `has`; a bag, which also has `count`
-    SymbolicMap        the function `at` from keys to values
-    SymbolicSequence   a `length`, and the function `items`, None if certainly empty
+negated. It is `plain` if they are the same. shapes.py describes the other classes of `Value`.
 
 With `self.numbers`, ranges are encoded as integers. Otherwise they are sorts with only a total
 order, and arithmetic raises NeedsIntegers, upon which the encoding starts over with integers.

@@ -5,7 +5,7 @@ uninterpreted functions with axioms: `source` gives the old position of each ite
 `rank` the new position of an old item. Keeping the even items of `[3, 4, 7, 8]` has source(0) = 1
 and source(1) = 3. Item k of the result is then the old item at source(k).
 
-A *family* is such a group of functions (../terms/definitions.py), and
+Such functions form a group (../terms/definitions.py), and
 `family.axiom(xs, premises, *conclusions)` states that for all xs the premises imply the
 conclusions. A condition has two Z3 terms, `pos` for where it is asserted and `neg` for where it is
 negated (../terms/formula.py).
