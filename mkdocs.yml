@@ -142,4 +142,5 @@ nav:
       - internals/testing.md
       - internals/logs.md
       - internals/simulation.md
+      - internals/limits.md
       - Design decisions: internals/decisions.md

@@ -97,10 +97,10 @@ def test_the_manual_has_at_most_70_pages() -> None:
     assert len(list(DOCS.rglob("*.md"))) <= 70
 
 
-def test_the_manual_has_at_most_90000_words() -> None:
+def test_the_manual_has_at_most_82000_words() -> None:
     """The lists that are generated when a page is read do not count."""
     words = sum(len(page.read_text(encoding="utf-8").split()) for page in DOCS.rglob("*.md"))
-    assert words <= 90_000
+    assert words <= 82_000
 
 
 def test_a_reference_page_opens_with_an_example() -> None:
@@ -160,7 +160,7 @@ def test_pages_that_messages_name_exist() -> None:
         for top in ("checker", "impl")
         for p in (ROOT / top).rglob("*.py")
     )
-    named = set(re.findall(r"`spectrace docs ([\w#/-]+)", source))
+    named = set(re.findall(r"`spectrace docs ([\w#/-]+)", source)) - {"PAGE"}
     assert named
     for page in named:
         read(page)

@@ -20,7 +20,7 @@ from spectrace.core.spec.language.parsing import parse
 from spectrace.core.tla.language.load import load
 from spectrace.core.tla.language.nesting import MAX_LISTS, MAX_PROOFS
 
-MANUAL = Path(__file__).parents[2] / "docs/reference/commands.md"
+MANUAL = Path(__file__).parents[2] / "internals/limits.md"
 CONSTANTS = [  # in the order of the manual's table
     "spectrace.core.base.nesting MAX_NESTING",
     "spectrace.core.base.nesting MAX_NESTING",
