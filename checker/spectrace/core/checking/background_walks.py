@@ -11,8 +11,8 @@ code; and there they cannot disturb its results.
    ("minimised"). A failure that the reference interpreter confirms is a `Discovery`.
 4. The search goes on, since it would find a shortest counterexample. It is abandoned only if the
    growth of its levels predicts that it cannot reach that depth (reach.py).
-5. A violation of liveness, or *hang*, ends the search, which would need all states to find one.
-   With `--rivals off`, it is only announced, and safety gets some time.
+5. A violation of liveness ends the search, which would need all states to find one. With
+   `--rivals off`, it is only announced, and safety gets some time.
 
 If the search ends without a failure of its own, `conclude` returns the discovery.
 """

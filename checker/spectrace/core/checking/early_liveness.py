@@ -1,8 +1,8 @@
 """Looks for violations of liveness during a long search, and after one that was stopped.
 
 Liveness is normally checked on the complete state graph, so a search that never ends would say
-nothing about it. But a *lasso* (a path into a fair cycle that violates a property) often lies among
-the first states, and is then a counterexample for the whole model too.
+nothing about it. But a lasso that violates a property often lies among the first states, and is
+then a counterexample for the whole model too.
 
 So from the progress callback of the search, a *check* runs now and then on the first 2,000 states,
 then on 10,000, and so on, as long as that stays within its share of the time. Each check searches

@@ -5,14 +5,14 @@ loading.py turns the arguments of a library function into a `ModelLoader`, which
 them, in spec/ for `.spec` files and in tla/ for TLA+.
 
 A check calls `search`, `complete` and `report`, in this order (search.py). They pass on a
-`Conclusion`, which is the `Result` together with whatever the language needs to explain it. Two
-helpers run beside a long search, and the model *adopts* a failure of theirs into its conclusion:
+`Conclusion`, which is the `Result` together with whatever the language needs to explain it. A long
+search runs in a portfolio with two other methods, whose failures become its conclusion:
 
 - `find_lasso` looks for a counterexample to liveness among the first states (early_liveness.py).
 - `run_swarm` takes random walks in another process (background_walks.py).
 
-The *reference interpreter* is the slow Python code that defines a language. It confirms every
-failure that machine code finds, and *audits* a `holds` by trying to refute it.
+The reference interpreter confirms every failure that machine code finds, and *audits* a `holds` by
+trying to refute it.
 """
 
 from __future__ import annotations

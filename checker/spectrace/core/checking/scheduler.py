@@ -1,4 +1,4 @@
-"""Shares the time and the memory of a long check among its search and the methods beside it.
+"""Schedules the portfolio of a long check: shares time and memory among its methods.
 
     search ── progress ──> Scheduler.watch ──> the user's callback
                              ├─ random walks      a child process    background_walks.py
@@ -6,13 +6,14 @@
                              └─ two rivals        a process each     spec/rival.py
 
 SHARES says when each method starts, and how much CPU time it earns as the search goes on. A child
-process (child.py) asks for each slice of time, so it waits while it is ahead of its *allowance*.
+process (child.py) asks for each slice of time, so it waits while it is ahead of its share.
 
 The search comes first where memory is short: once all processes exceed the limit, the largest child
 is evicted, and starts again when there is room. A search that moves to disk leaves that room.
 
 A method ends the search by raising `SearchAbandoned` from `watch`. The engines take that for
-Ctrl-C, so they save their levels and return their counts, and `Scheduler.cause` says who it was.
+Ctrl-C, so they save their levels and return their counts, and `Scheduler.cause` says which method
+it was.
 """
 
 from __future__ import annotations

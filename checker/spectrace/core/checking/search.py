@@ -1,9 +1,9 @@
-"""Runs the search of `check` for a model of either language, with other methods beside it.
+"""Runs the search of `check` for a model of either language, in a portfolio with other methods.
 
 The search itself is `CheckedModel.search` (interface.py). While it runs, a scheduler (scheduler.py)
 gives a share of the time to random walks, which find deep violations of safety, and to checks of
 liveness on the first states. Either can end the search early, and its counterexample then becomes
-the result. The search of a `.spec` adds its rivals to the same scheduler.
+the result. The search of a `.spec` adds a reduced and a symbolic search to the same scheduler.
 
 With `--all`, the search is repeated without each property that has failed. If the stale translation
 of a PlusCal algorithm holds, it is repeated with a new one.

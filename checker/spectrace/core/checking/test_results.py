@@ -1,8 +1,8 @@
 """`spectrace test`: checks every instance of specs against what it expects.
 
-An instance gives a spec its sizes, and may say `expect holds` or `expect violates NAME`. testing.py
-checks each and returns a `Case`. This module has the library function, and turns the cases into a
-table, JSON and an exit code.
+An instance may say `expect holds` or `expect violates NAME`. testing.py checks each and returns a
+`Case`. This module has the library function, and turns these outcomes into a table, JSON and an
+exit code.
 """
 
 from __future__ import annotations

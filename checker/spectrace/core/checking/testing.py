@@ -1,6 +1,6 @@
 """Checks every instance of specs against what it expects, for `spectrace test` and for pytest.
 
-An instance gives a spec its sizes, and may state the verdict and the counts of its search:
+An instance may state the verdict and the counts of its search:
 
     instance three: RM = 3
         expect holds
@@ -13,9 +13,7 @@ An instance without `expect` should hold. `states` and `transitions` are counted
 `orbits` with it, so an instance may be explored twice. An instance that reaches the time or memory
 limit neither passes nor fails: it is unknown.
 
-In the *audit* of a search, the reference interpreter tries to refute its verdict. A *view* is an
-expression by which the search identifies states, so it hides those with the value of an earlier
-one. `reduce` merges states with equal futures, which keeps the verdict but changes the counts.
+`reduce` merges states with equal futures, which keeps the verdict but changes the counts.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
 """Finds what `spectrace test` and the pytest plugin would pass over.
 
 That is a property which no tested instance evaluates, a spec whose instances are all skipped, a
-TLA+ model without a configuration, and a configuration without a module. Each gives a case without
-a verdict, unless the user has declared it.
+TLA+ model without a configuration, and a configuration without a module. Each gives a `Case`
+without a verdict, unless the user has declared it.
 """
 
 from __future__ import annotations

@@ -3,10 +3,7 @@
 Every engine returns a `Result`, and the library hands it to its users. It is plain data. The text
 and JSON that a command prints are made from it on demand, by its `reporter`.
 
-Some terms in the fields: the *bound* is the state constraint of an instance, and a *view* an
-expression by which states are identified, as in TLC. A `reachable` property demands that some state
-satisfies it, its *witness*. The *audit* is a second look at a `holds` by the reference interpreter.
-*Swarm* walks are random walks that hunt for deep bugs. A `spec_fault` is an evaluation error.
+A `spec_fault` is an evaluation error.
 """
 
 from __future__ import annotations

@@ -2,10 +2,11 @@
 
 `A implies B` holds vacuously if A is never true, and so does a `forall` over a set that is always
 empty. The verdict is then `holds`, but probably not for the reason that the author had in mind. So
-the report lists the property among the things that were not checked. Each such *entry* is a
+the report lists the property among the things that were not checked. Each such entry is a
 `NotChecked`: a kind, a subject, a reason and a remedy.
 
-This module only builds the entries. native/vacuous.py and checking/tla/vacuity.py find the cases.
+This module only builds the entries. native/vacuous.py and checking/tla/vacuity.py find the vacuous
+properties.
 """
 
 from __future__ import annotations

@@ -5,9 +5,9 @@ Such a *safety* property is violated exactly if a behaviour has one of its *bad 
 
     \E n \in Node : TRUE /\ <>(P(n) /\ <>~Q(n))
 
-with the *stages* TRUE, P(n) and ~Q(n). An *instance* gives each bound name a value. If no path of
-the state graph is a bad prefix, the property holds under any fairness. The converse is false, since
-a path may have no fair continuation.
+with the *stages* TRUE, P(n) and ~Q(n). It is checked for each valuation of the bound names
+(`instances`). If no path of the state graph is a bad prefix, the property holds under any fairness.
+The converse is false, since a path may have no fair continuation.
 """
 
 from __future__ import annotations

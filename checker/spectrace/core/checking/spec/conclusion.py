@@ -1,7 +1,7 @@
 """The outcome of a search or of random walks in an instance of a `.spec` file, and its report.
 
-Machine code needs a *capacity* for each number and collection, which is enlarged when a value
-overflows it. So the outcome keeps the instance as it ended up, for decoding and explaining traces.
+Capacities are enlarged when a value overflows them. So the outcome keeps the instance as it ended
+up, for decoding and explaining traces.
 """
 
 from __future__ import annotations

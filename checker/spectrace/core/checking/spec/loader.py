@@ -1,8 +1,8 @@
 """Loads a `.spec` file for `check`, `simulate`, `test` and `scenario` (see ../interface.py).
 
-The parsed spec is a `Model`. To *bind* it is to make it a finite `Instance`, with the sizes and
-faults of one of its `instance` declarations and those that the user has given. Flags that then have
-no effect are noted as *omissions*, which the result lists as not checked.
+The parsed spec is a `Model`. `bind` makes it a finite `Instance`, with the sizes and faults of one
+of its `instance` declarations and those that the user has given. Flags that then have no effect are
+listed as not checked.
 
 What a plain check does not need is imported on demand, to keep start-up fast.
 """

@@ -1,6 +1,6 @@
-"""The race (rival.py) of a check without `--reduce`: the diagrams and the reduced search join it.
+"""The portfolio (rival.py) of a check without `--reduce`: adds a symbolic and a reduced search.
 
-Most checks are short, so these rivals start only if the growth of the levels predicts a long one.
+Most checks are short, so these start only if the growth of the levels predicts a long one.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
 """The searches of `check --reduce`: first for safety, then for liveness and refinement.
 
 Safety allows more reduction than the properties of whole behaviours do. So it is decided as if the
-spec had none of those, and that result stands even if the second search meets a limit. The
-decision diagrams compete with both (rival.py).
+spec had none of those, and that result stands even if the second search meets a limit. A symbolic
+search runs in a portfolio with both (rival.py).
 """
 
 from __future__ import annotations

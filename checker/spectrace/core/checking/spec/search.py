@@ -12,8 +12,7 @@ attempt, which takes over the finished levels where it can. The layers are:
     NativeSearch._conclude   liveness and refinement, the audit, hints and the profile
 
 A check that needs the stored states of the native engine belongs in `_conclude`, after which they
-are freed. In the *audit*, the reference interpreter tries to refute a `holds`. A *view* makes the
-search tell states apart only by some expressions.
+are freed.
 """
 
 from __future__ import annotations

@@ -4,9 +4,8 @@ This is a short cut for `check`. Importing NumPy and LLVM takes longer than such
 audit of a `holds` would have the interpreter explore these states anyway.
 
 The result is used only if the native search would give the same verdict, counts and counterexample.
-That search stores one state of each *orbit* (the states that differ by a renaming of processes or
-other identities), while the interpreter knows no symmetry. So the states are grouped into orbits
-afterwards, and the counts are taken from one state of each.
+That search stores one state of each orbit, while the interpreter knows no symmetry. So the states
+are grouped into orbits afterwards, and the counts are taken from one state of each.
 
 The short cut gives up if there is too much work, if there are several shortest counterexamples, or
 if the report would need a warning. The cache then notes that the instance needs the native search.

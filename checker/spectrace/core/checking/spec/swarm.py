@@ -2,18 +2,18 @@
 
 A *swarm* is a set of random walks that vary their weights and restart from states with new
 coverage. `simulate --swarm` uses it, and so does `check` beside a long search.
-engines/native/swarm/ has the method. An *instance* is a spec with its sizes, and a *space* is the
-compiled instance. A `Hunt` takes the walks in numbered batches, its *runs*, and adds up their
-statistics in its `tally`.
+engines/native/swarm/ has the method. `space` is the compiled instance. A `Hunt` takes the walks in
+numbered batches, and adds up their statistics in its `tally`.
 
-Where a spec leaves a size open, machine code needs a guess, the *capacity* (sizing/__init__.py). A
-walk that overflows one has found no bug: the capacity is enlarged, the instance is compiled again,
-and the hunt continues.
+Where a spec leaves a size open, machine code needs a guessed capacity (sizing/__init__.py). A walk
+that overflows one has found no bug: the capacity is enlarged, the instance is compiled again, and
+the hunt continues.
 
 But a walk may append to a log forever. So capacities grow only up to the limits below. After that,
 an overflow only ends its walk, and the result says so.
 
-Between its runs, the hunt pauses now and then to look for violations of liveness (swarm/hangs.py).
+Between two batches, the hunt pauses now and then to look for violations of liveness
+(swarm/hangs.py).
 """
 
 from __future__ import annotations

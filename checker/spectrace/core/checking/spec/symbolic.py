@@ -1,9 +1,9 @@
 """Checks an instance on decision diagrams (`--engine symbolic`).
 
-engines/symbolic/ finds the reachable states, and among them the *suspects*, in which a property, a
-step or the check for deadlocks fails. The reference interpreter then examines the nearest suspects
-as its own search would, so the failure and the length of its trace are those of the other engines.
-The temporal properties follow in their order, once all else holds.
+engines/symbolic/ finds the reachable states, and among them those in which a property, a step or
+the check for deadlocks fails. The reference interpreter then examines the nearest of these as its
+own search would, so the failure and the length of its trace are those of the other engines. The
+temporal properties follow in their order, once all else holds.
 """
 
 from __future__ import annotations

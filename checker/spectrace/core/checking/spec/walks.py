@@ -3,9 +3,8 @@
 There are three kinds: plain walks in machine code, a *swarm* of walks that vary their weights
 (swarm.py), and plain walks by the slow reference interpreter (../reference_walks.py).
 
-Where a spec leaves the size of a number or collection open, the instance has a guess, its
-*capacity*. A walk that overflows one has found no bug, so the walks are repeated with larger
-capacities. Each such repetition is an *attempt*.
+Where a spec leaves the size of a number or collection open, the instance has a guessed capacity. A
+walk that overflows one has found no bug, so the walks are repeated with larger capacities.
 """
 
 from __future__ import annotations

@@ -1,9 +1,9 @@
 """Looks for violations of liveness in a part of a TLA+ model's graph: its first states, or walks.
 
-A counterexample to liveness is a *lasso*, a path into a fair cycle. temporal.py looks for one in
-the complete graph. `PartialCheck` does the same on the first states of a long search
-(../early_liveness.py), or on the graph that the steps of some random walks form. `WalkLiveness`
-pauses a simulation now and then to pass it a batch of walks, within a share of the time.
+temporal.py looks for a lasso in the complete graph. `PartialCheck` does the same on the first
+states of a long search (../early_liveness.py), or on the graph that the steps of some random walks
+form. `WalkLiveness` pauses a simulation now and then to pass it a batch of walks, within a share of
+the time.
 
 Fairness is a formula over ENABLED, which is evaluated on the spec and not on the edges. So a
 missing edge cannot make a cycle look fair, and a lasso in a part of the graph is one of the whole

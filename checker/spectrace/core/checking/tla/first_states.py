@@ -1,7 +1,7 @@
 """Looks for a failure among the first states of a TLA+ model, and on a few walks.
 
-`prove` does that for the properties that it cannot prove. Counted work ends each search: that of
-the reference evaluator tells what a state costs, and so how many machine code may search.
+`prove` does that for the properties that it cannot prove. Each search has a budget of work. That
+spent by the reference evaluator tells what a state costs, and so how many machine code may search.
 """
 
 from __future__ import annotations

@@ -5,8 +5,8 @@ the graph for the values of *atoms*, the numbered state predicates and actions o
 (formulas.py), on whole arrays of states or edges.
 
 The search by machine code builds such a graph itself. `ReferenceGraph` builds one from a search by
-the reference evaluator, which is plain Python. `PartialGraph` wraps either, and handles atoms whose
-evaluation fails in some states.
+the reference evaluator. `PartialGraph` wraps either, and handles atoms whose evaluation fails in
+some states.
 """
 
 from __future__ import annotations

@@ -1,16 +1,12 @@
 """A TLA+ module with its configuration as a `CheckedModel`, which `check` and `simulate` use.
 
-A check calls `search`, `complete` and `report`, in this order. They pass on a *conclusion*: the
-result, with what is needed to explain it. Beside a long search, `find_lasso` looks for a
-counterexample to liveness and `run_swarm` takes random walks in another process. What these find is
-*adopted* into the conclusion. `end` is always the deadline.
+A check calls `search`, `complete` and `report`, in this order. `end` is always the deadline.
 
 ../interface.py says what each method is for. They pass the work on to search.py (reduction.py and
 switching.py for a proved symmetry), early_liveness.py, walks.py and swarm.py.
 
-`opened` has the model and its *evaluator*, the plain Python that defines what TLA+ means. An
-evaluator has state: above all the *registers*, which `TLCSet` writes and `TLCGet` reads. So a copy
-from before the search, `_pristine`, serves for whatever has to start afresh.
+`opened` has the model and its reference evaluator. An evaluator has state, above all the registers
+of `TLCSet`. So a copy from before the search, `_pristine`, serves for whatever has to start afresh.
 """
 
 from __future__ import annotations

@@ -1,13 +1,12 @@
 """Searches a TLA+ model with machine code, and has the reference evaluator confirm the answer.
 
-Machine code may find a path that ends in a failure. The reference evaluator, which is the plain
-Python that defines TLA+, replays that path, and decides which property fails, and how. A search
-without a failure is followed by the check of the temporal properties, by the *audit*, in which the
-evaluator tries to refute it (audit.py), and by the search for unused parts (vacuity.py).
+Machine code may find a path that ends in a failure. The reference evaluator replays that path, and
+decides which property fails, and how. A search without a failure is followed by the check of the
+temporal properties, by the audit (audit.py), and by the search for unused parts (vacuity.py).
 
 If the replay does not fail, the two disagree, which is a bug in spectrace. But a model that depends
-on chance or on registers (`TLCSet`, `TLCGet`) is not *repeatable*, and need not fail again. For
-that one, NotCompilable makes the caller search again with the reference evaluator.
+on chance or on registers (`TLCSet`, `TLCGet`) need not fail again. For that one, NotCompilable
+makes the caller search again with the reference evaluator.
 """
 
 from __future__ import annotations

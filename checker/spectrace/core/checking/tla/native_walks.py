@@ -1,22 +1,22 @@
 r"""Plain random walks through a TLA+ model by machine code, as TLC's simulation takes them.
 
 *Plain* walks each begin in an initial state, unlike those of a swarm (swarm.py). They are not
-stored: to show or confirm one, it is repeated from its number, and the reference evaluator, which
-is plain Python, follows it (sampling.py). Each step tries *instances* in random order until one is
-enabled. An instance is an action with values for the quantifiers around it, such as `Send(n1)`.
+stored: to show or confirm one, it is repeated from its number, and the reference evaluator follows
+it (sampling.py). Each step tries ground actions (`instances`) in random order until one is enabled.
+A ground action has values for the quantifiers around it, as in `Send(n1)`.
 
-A walk usually chooses among all initial states, and among all successors of an instance. For
-`x \in [1..20 -> 1..20]` these are too many to list. Then the model is compiled again to *draw*:
-its choices are tried in random order, up to the first that succeeds. `draws_start` does so for the
+A walk usually chooses among all initial states, and among all successors of a ground action. For
+`x \in [1..20 -> 1..20]` these are too many to list. Then the model is compiled again to *draw*: its
+choices are tried in random order, up to the first that succeeds. `draws_start` does so for the
 initial predicate, and `draws_values` for the steps. The result warns if either was forced.
 
 The `Simulator` (engines/native/tla/simulator.py) has a *walker* for each thread. Of n walkers,
 number i takes the walks i, i + n, and so on. A walker's `q` is an array of settings and counters,
-whose indices are in `fields`. Its *bank* has its own *registers*, those of `TLCSet` and `TLCGet`.
+whose indices are in `fields`. Its `bank` has its own registers for `TLCSet` and `TLCGet`.
 
-The *mode* "weighted" is that of `simulate`: it chooses an action by weight, and then an instance.
-"simulate" and "generate" are those of `spectrace tlc`, in which all instances are equally likely.
-"generate" always draws.
+The *mode* "weighted" is that of `simulate`: it chooses an action by weight, and then its arguments.
+"simulate" and "generate" are those of `spectrace tlc`, in which all ground actions are equally
+likely. "generate" always draws.
 """
 
 from __future__ import annotations

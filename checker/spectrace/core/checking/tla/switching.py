@@ -6,7 +6,7 @@ plain search starts, and pauses once its levels show that much work remains. A r
 plain search goes on where it was.
 
 The decision rests only on the counts at the end of a level, which are the same on every machine and
-for any number of threads. A unit of *work* is a transition.
+for any number of threads. Work is measured in transitions.
 """
 
 from __future__ import annotations

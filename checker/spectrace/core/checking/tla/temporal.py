@@ -9,12 +9,12 @@ fairness but not the property. The check has four steps:
    has reduced, which can give a wrong verdict. Here a *second search* finds the states without it,
    unless the symmetry is proved (orbits.py).
 3. Look for a lasso in machine code (core/engines/native/liveness/).
-4. Replay the lasso with the *reference evaluator*, the plain Python that defines what TLA+ means,
-   and evaluate the formulas on it again. Only a violation that is confirmed so is reported.
+4. Replay the lasso with the reference evaluator, and evaluate the formulas on it again. Only a
+   violation that is confirmed so is reported.
 
 A safety property such as `\A n : [](P => []Q)` is not translated at first. A pass over the graph
-finds the instances that a finite path violates (core/tla/safety.py). Without any it holds, and
-otherwise steps 1 and 3 begin with a few of them.
+finds the values of n for which a finite path violates it (core/tla/safety.py). Without any it
+holds, and otherwise steps 1 and 3 begin with a few of them.
 
 CONSTRAINT and VIEW are treated as by TLC. A VIEW merges states, so a lasso of the graph may be no
 behaviour. If its replay fails, the verdict is unknown.
@@ -26,9 +26,9 @@ values are known. A property is *exact* if no remaining effect bears on it. Any 
 
 `confirm_temporal` is the audit of a `holds`: it repeats step 3 in Python (audit_temporal.py).
 
-`searched` is the result of the first search: a `TlaSearchResult` from the *reference search*, which
-uses the reference evaluator, or a `TlaExploration` from the *native* one, in machine code. A
-*level* is a position in a behaviour, counted from 1, as `TLCGet("level")` gives it.
+`searched` is the result of the first search: a `TlaSearchResult` from the reference evaluator, or a
+`TlaExploration` from machine code. A `level` is a position in a behaviour, counted from 1, as
+`TLCGet("level")` gives it.
 """
 
 from __future__ import annotations

@@ -16,9 +16,9 @@ The *route* to a part is a formula that is true when the part is used. It is tur
 predicate, and a stored state that satisfies this is a *witness*. A *sweep* looks for the witnesses
 of several predicates, in a sample of the states or in all.
 
-Parts are examined from the outside in, so nothing within an unused part is evaluated or listed.
-The counts of the search decide for whole actions. For other parts, the reference evaluator, which
-is plain Python, looks for a witness in a few states, and only the rest is compiled.
+Parts are examined from the outside in, so nothing within an unused part is evaluated or listed. The
+counts of the search decide for whole actions. For other parts, the reference evaluator looks for a
+witness in a few states, and only the rest is compiled.
 """
 
 from __future__ import annotations

@@ -8,7 +8,7 @@ files, or read and write registers (`TLCGet`, `TLCSet`). There are three ways:
   effects but harmless ones such as `Print`.
 - Plain walks in machine code (native_walks.py) allow effects. But they are repeated to be shown, so
   they cannot read what may have changed by then, such as the clock.
-- The reference evaluator, which is plain Python, takes the walks of any model, slowly.
+- The reference evaluator takes the walks of any model, slowly.
 
 A failure that machine code finds is reported only after the reference evaluator has replayed it.
 Only the counterexamples of a pure model are shortened.

@@ -1,8 +1,8 @@
 """Random walks in machine code, for `simulate` on instances that are too large to explore.
 
 The loop is a precompiled *kernel* (kernels/walks/random_steps.py), which calls the compiled
-functions of the spec on *rows*, states packed into words. Its arguments and counters are one array
-of words, `q`, whose indices are the constants `k.*`.
+functions of the spec on state vectors. Its arguments and counters are one array of words, `q`,
+whose indices are the constants `k.*`.
 
 Invariant: a walk depends only on the seed and its number. So no states are stored. To show a walk,
 it is run again and replayed by the reference interpreter.

@@ -8,9 +8,9 @@ states that differ there must not be merged.
 The rewriting removes whatever touches the rest of the state:
 
 - Updates of the network are dropped; each `send` remains.
-- An assignment to a ghost (an auxiliary variable for properties) becomes a *note*: the `send` of a
-  pseudo-message with the local values that it reads. So a ghost that records `ballot` keeps states
-  with different ballots apart, although the ghost itself is not computed.
+- An assignment to a ghost becomes a *note*: the `send` of a pseudo-message with the local values
+  that it reads. So a ghost that records `ballot` keeps states with different ballots apart,
+  although the ghost itself is not computed.
 - An `if` that reads something outside the process may take either branch.
 
 Where that is not enough, `NotIsolated` is raised, and the process stays unreduced.

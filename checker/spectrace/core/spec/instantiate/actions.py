@@ -1,9 +1,8 @@
 """Turns the actions and message handlers of a spec into the transitions of an instance.
 
-An instance is a spec with concrete sizes and faults, and to *bind* a piece of the spec is to
-specialize it for these (binder.py). An action that is declared in a process also gets the parameter
-`self`, unless there is a single such process, and first a guard that the instance's faults allow
-the process to run. The instance may override an action's fairness.
+binder.py specializes them for the instance's sizes and faults. An action that is declared in a
+process also gets the parameter `self`, unless there is a single such process, and first a guard
+that the instance's faults allow the process to run. The instance may override an action's fairness.
 
 The module also builds the statements that initialize a process or restart it after a crash, and the
 rules by which a handler's `discard` removes useless messages from the network.

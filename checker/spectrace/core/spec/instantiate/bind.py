@@ -1,10 +1,9 @@
 """Builds an Instance, the finite transition system that engines search, from a Model and sizes.
 
-A Model is a type-checked `.spec` whose *sorts* (types such as `Node`) and parameters have no values
-yet. To *bind* it is to give them values: with `Node = 3`, the sort has three members, its
-*identities*, and `set[Node]` becomes a finite type. The values come from an `instance` declaration
-of the spec. The network and the *faults* (such as crashes and lost messages) become further
-variables and actions, and the abstract spec of a refinement becomes an instance of its own.
+A Model is a type-checked `.spec` whose sorts and parameters have no values yet. To *bind* it is to
+give them values: with `Node = 3`, the sort has three identities, and `set[Node]` becomes a finite
+type. The values come from an `instance` declaration of the spec. The network and the faults become
+further variables and actions, and the abstract spec of a refinement becomes an instance of its own.
 
 This module puts the pieces together. A `Binder` (binder.py) holds the sizes: `binder.type(t)` binds
 a type, and `binder.expr(e, env)` an expression, where `env` has the types of its free names.
@@ -12,8 +11,8 @@ a type, and `binder.expr(e, env)` an expression, where `env` has the types of it
 fails for a value outside t.
 
 All variables are declared before actions are bound, since these need their types. Where the spec
-leaves out a size, as in `seq[Entry]`, a guessed *capacity*, a largest number of elements, is used.
-If a constant exceeds one, binding starts again with a larger one.
+leaves out a size, as in `seq[Entry]`, a guessed capacity is used. If a constant exceeds one,
+binding starts again with a larger one.
 """
 
 from __future__ import annotations

@@ -1,8 +1,7 @@
 """Specializes the types, expressions and statements of a spec for one choice of sizes.
 
-The input is from a Model, in which parameters have no values yet, and *sorts* no sizes. A sort is a
-set of interchangeable *identities*, such as `Node`. The output is for an Instance (bind.py), in
-which every type is finite, as the engines need. This translation is called *binding*.
+The input is from a Model, in which parameters have no values yet, and *sorts* no sizes. The output
+is for an Instance (bind.py), in which every type is finite, as the engines need.
 
 Parameters become constants and calls are inlined. Every expression is typed again, bottom up, with
 the exact interval of each number; constant parts are evaluated once. With `n = 3`, a variable
@@ -10,7 +9,7 @@ the exact interval of each number; constant parts are evaluated once. With `n = 
 another type, `fit(value, type, what)` converts the value. The conversion fails at run time if the
 value does not fit, and `what` names the target in that error.
 
-The *capacity* of a collection is the most elements that it can hold. Where the spec leaves a size
+ Where the spec leaves a size
 out, as in `seq[T]` or `int`, the model has an `OpenSize`. Binding makes it a `Capacity`: an int
 that is marked as a guess, and is raised when a search exceeds it (../typed/capacities.py).
 `has_capacities(t)` asks only for these guesses. No result may depend on one, so such a type is

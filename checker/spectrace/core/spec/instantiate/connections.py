@@ -11,7 +11,7 @@ are the counters of the client's end:
     the client learns of it      Pay/0          1       1     1
     the client sends Ask         Pay/0 Ask/1    1       1     1     the server may take either
 
-If the server were down in the last row, the dial could be refused. That drops Ask/1 and changes no
+If the server were down in the last line, the dial could be refused. That drops Ask/1 and changes no
 counter, so a client that tries for ever goes round a cycle.
 
 A `close` is a break that loses only what is on its way to the closer, and that the closer has

@@ -12,9 +12,7 @@ The effects of a `for` or a `send` are not tracked, so a later condition that re
 `EnablingTranslator` for a model, whose sizes are open.
 
 `binder` is the `Binder` (binder.py) that turns the model into the instance: its `type` and `block`
-translate a type and statements. A *handler* is an action that receives a message. A *quorum
-parameter* is one whose type is a declared family of quorums. `fit` converts an expression to a
-type.
+translate a type and statements. `fit` converts an expression to a type.
 """
 
 from __future__ import annotations

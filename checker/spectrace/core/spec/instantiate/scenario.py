@@ -19,8 +19,7 @@ may also constrain a `choose`, as in `RM1: Propose, choosing v = a`. Usually tha
 to the `choose`. But one within a branch or loop may run never or several times, so a further
 counter (MATCHED) checks that the step has chosen the line's values, in order.
 
-An *instance* is a spec with fixed sizes, and a *transition* is one of its actions, message handlers
-or faults. An *identity* is a value of a sort, such as `Client1`. In the scenario above, the lines
+A `Transition` is an action, a handler or a fault of the instance. In the scenario above, the lines
 have the numbers 0 and 1, and the body of `Ask` becomes, in pseudocode:
 
     choose follows in bool

@@ -2,16 +2,16 @@
 
 An action that is never taken is usually a mistake, and gets a warning. But `require resend` is
 meant to be false in an instance with `resend = false`, and then the handler of a message that only
-this action sends never runs either. This module finds the parameters that explain such cases, also
-for an *antecedent*: the left side of an implication, or the set of a `forall`, in a property.
+this action sends never runs either. This module finds the parameters that explain such an action,
+or a false antecedent: the left side of an implication, or the set of a `forall`, in a property.
 
 In an instance, parameters are already replaced by their values. So each condition is paired with
 the one as written, by its place in the source: the first shows that it is false, and the second
 names the parameters.
 
 A result is a tuple of the names of such parameters, like `("resend",)`. The empty tuple means that
-no parameter explains the case. In the typed tree, `a and b` is `If(a, b, false)`, and `a implies b`
-is `If(a, b, true)`.
+no parameter explains it. In the typed tree, `a and b` is `If(a, b, false)`, and `a implies b` is
+`If(a, b, true)`.
 """
 
 from __future__ import annotations

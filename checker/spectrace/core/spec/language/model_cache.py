@@ -1,6 +1,6 @@
 """Caches models and instances on disk, as building them takes longer than a small search.
 
-A *model* is a typed spec whose sizes are open, and an *instance* gives it sizes. An entry is used
+ An entry is used
 only if building it again would give the same:
 
 - Its key has the version of spectrace's code, and the text of the spec. Mostly that is the text

@@ -4,10 +4,9 @@ The first pass enters every name into `Names` (names.py), so that the order of d
 matter and duplicates are found. The second reads the types. Errors are reported without stopping.
 The bodies of definitions and actions are checked later, by load.py.
 
-A *sort* is a set of interchangeable identities, such as `Node`. A process has one instance for each
-value of the type with its name, unless it is `single`. An *instance* declaration is something else:
-it fixes the sizes for a check. Types are read with `stored=False` where no state holds their
-values, as for parameters, so omitted sizes need no capacity (typenames.py).
+There is one process of a kind for each value of the type with its name, unless it is `single`.
+Types are read with `stored=False` where no state holds their values, as for parameters, so omitted
+sizes need no capacity (typenames.py).
 """
 
 from __future__ import annotations

@@ -10,9 +10,8 @@ counterexample prints them, with `_` for any value and `...` for any other steps
 This module resolves who takes each step, which action or message it names, and its arguments.
 ../instantiate/scenario.py prepares the search for such a behaviour.
 
-Elsewhere in a spec the members of a sort, its *identities*, have no names, as they are
-interchangeable. Here `RM2` is the second of the sort RM, and a name that the instance gives to an
-identity is that identity.
+Elsewhere in a spec the identities of a sort have no names, as they are interchangeable. Here `RM2`
+is the second of the sort RM, and a name that the instance gives to an identity is that identity.
 
 A *kind* of process is one `process` declaration. Its `ident` is the type of its identities (a sort,
 an enum or a range), or None for a `single process`. A *choice* is a value that a step picks with

@@ -1,7 +1,7 @@
 """Resolves the type expressions of a `.spec`, such as `seq[Entry, n + 1]`, to types.
 
-Sorts and parameters have no values at this stage. So the bounds of a range and the *capacity* of a
-collection, which is its greatest size, become expressions over parameters and the sizes of sorts.
+Sorts and parameters have no values at this stage. So the bounds of a range and the capacity of a
+collection become expressions over parameters and the sizes of sorts.
 
 A *stored* type is one that a state may hold: that of a variable, a field or a type declaration. In
 it, the omitted bounds of `int`, `seq[T]` and `bag[T]` become `OpenSize` sizes, which the checker

@@ -5,8 +5,7 @@ variable `x: T` of a process P is a state variable `x` ("P.x" if two processes u
 MapOf(identity of P, T), or T if P has no identities.
 
 The front end (language/) makes a Model from the text of a spec. Binding it to the sizes of one
-`instance` declaration gives an Instance (instance.py), which the engines search. A sort is a type
-of interchangeable identities, and a ghost is an auxiliary variable that the protocol cannot read.
+`instance` declaration gives an Instance (instance.py), which the engines search.
 docs/reference/language.md explains each declaration.
 """
 

@@ -10,7 +10,6 @@
     map                   Map; Sparse if its keys are a huge range or sort
     dictionary            a Rec named DICT, around the frozenset of its pairs
 
-A *sort* is a type of interchangeable values, such as `Node`, and its values are *identities*.
 lower/layout.py says how a value is packed into bits.
 
 A step usually changes one key of a map, and makes a copy to do so. Most of the code in `Map` and

@@ -2,8 +2,8 @@
 
 The translation to TLA+ that a file contains "matches" its algorithm, is "stale", or is "missing".
 The option `--pluscal` chooses whether that text is checked or a new translation, which is made in
-memory. If the verdict is not about the algorithm as it is written, the model gets a warning and an
-*omission*: a `NotChecked` entry, which the report lists.
+memory. If the verdict is not about the algorithm as it is written, the model gets a warning and a
+`NotChecked` entry, which the report lists.
 
 The translator is imported only for a module that has an algorithm.
 """

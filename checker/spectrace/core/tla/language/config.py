@@ -7,9 +7,9 @@
 A keyword is followed by names, or after CONSTANT by assignments. A bare word in a value, like `a`,
 is a model value. Names stay text here: overrides.py and load.py look them up in the modules.
 
-Beyond TLC's *plain* values, a value and the SYMMETRY may be any constant expression
+Beyond TLC's literal values, a value and the SYMMETRY may be any constant expression
 (config_expressions.py). A file is first read by TLC's grammar alone, so that whatever TLC reads
-keeps its meaning. The two would differ for `A = CASE  B = 1`, in which `CASE` is a model value.
+keeps its meaning. The two would differ for `A = CASE B = 1`, in which `CASE` is a model value.
 """
 
 from __future__ import annotations

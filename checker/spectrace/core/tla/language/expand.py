@@ -18,10 +18,9 @@ that a recursive function uses into parameters. Each definition that is an actio
 term, from which formulas.py names the steps of traces. Its data is the definition's name, the names
 of its parameters and its `Context`.
 
-The *configuration* is the model's `.cfg` file. The *level* of a term says what it depends on:
-CONSTANT < STATE < ACTION < TEMPORAL. A `Value` is what a name stands for: a term, or a `Closure`,
-which is an operator with its frame. `make(kind, *operands, data=...)` builds a term, and
-`new_bound` a fresh bound name. A FAIL term is an error only when it is evaluated.
+A `Value` is what a name stands for: a term, or a `Closure`, which is an operator with its frame.
+`make(kind, *operands, data=...)` builds a term, and `new_bound` a fresh bound name. A FAIL term is
+an error only when it is evaluated.
 """
 
 from __future__ import annotations

@@ -10,12 +10,11 @@ and its recursive functions are closed (functions.py). Together these terms make
 such as the lemmas of a proof and those that bind the spec to code or logs.
 
 What the files supply and nothing has read, such as a constant that no checked formula uses, is
-listed among the model's *omissions*, which the report shows as not checked.
+listed in the model's `omissions`, which the report shows as not checked.
 
-The *level* of a term is constant, state, action or temporal, as in TLA+. `term.free` has the
-variables and bound names that it reads. A `Formula` is a term with a name and a location. An
-*instance* is a module that `INSTANCE` imports. Closing a recursive function makes the outer bound
-names that it uses into parameters.
+`term.free` has the variables and bound names that a term reads. A `Formula` is a term with a name
+and a location. Closing a recursive function makes the outer bound names that it uses into
+parameters.
 """
 
 from __future__ import annotations

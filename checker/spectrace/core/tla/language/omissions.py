@@ -8,8 +8,8 @@ A user who writes them expects them to count, so the report lists each as a `Not
 - A PROPERTY that the SPECIFICATION assumes.
 - The values of Apalache's `Gen` and `Guess`, other than the one that TLC takes.
 
-What was used is known from the `Expander` (expand.py), which notes every symbol that it inlines. A
-*view* is an assumption as it is seen through one INSTANCE, with that instance's substitutions.
+What was used is known from the `Expander` (expand.py), which notes every symbol that it inlines. An
+assumption is considered once for each INSTANCE, with its substitutions (`views`).
 """
 
 from __future__ import annotations

@@ -5,8 +5,8 @@ A `Module` is a list of *units*: declarations, definitions, instances and so on.
 compared by identity.
 
 The parser (parse.py) builds the tree, the resolver (resolve.py) fills in each `symbol`, and
-expand.py turns it into the terms that are evaluated. The *community modules* are the TLA+ Community
-Modules, such as SequencesExt, which are built in like the standard ones.
+expand.py turns it into the terms that are evaluated. The TLA+ Community Modules, such as
+SequencesExt, are built in like the standard ones.
 """
 
 from __future__ import annotations

@@ -9,8 +9,8 @@ What the text cannot show, such as that a CHOOSE never picks among nodes, is che
 search by *guards* (guards.py). When one fails for a value, that value's set is given up as a whole,
 and the caller searches again. The reason for each loss is kept for the report.
 
-A SYMMETRY in the model's .cfg file is called *declared*. Sets are added to it only if it is
-*proved*: each of its permutations is among the symmetries that were found.
+Sets are added to a SYMMETRY of the .cfg file only if that is proved: each of its permutations is
+among the symmetries that were found.
 
 A *constant* is any largest subterm that does not depend on the state, and not only a CONSTANT.
 """

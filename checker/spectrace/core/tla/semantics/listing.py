@@ -1,8 +1,8 @@
 """Lists a large set for a binder of the reference evaluator, or for a choice in an action.
 
 Only the *candidates* are listed (candidates.py), and the caller evaluates its whole formula for
-each. A small set is listed whole, which makes it a witness against those rules in an audit.
-If a listing takes long, the user is told which it is.
+each. A small set is listed whole, so that an audit can test those rules against it. If a listing
+takes long, the user is told which it is.
 """
 
 from __future__ import annotations

@@ -1,11 +1,11 @@
 r"""The random choices with which the Python evaluator simulates a TLA+ model.
 
-A simulation takes random walks, and does not list all successors of a state. It picks among
-*instances*: actions with values for the quantifiers around them. `\E p \in 1..2 : A(p) \/ B(p)`
-has four. They are tried in random order until one has a step (core/checking/tla/sampling.py), so
-side effects such as `TLCSet` and `RandomElement` happen only in those that are tried. With TLC's
-option `-generate`, each disjunction and `\E` inside the action is tried in random order too, up to
-the first step. Such an instance *draws values*.
+A simulation takes random walks, and does not list all successors of a state. It picks among ground
+actions (`instances`), which have values for the quantifiers around them.
+`\E p \in 1..2 : A(p) \/ B(p)` has four. They are tried in random order until one has a step
+(core/checking/tla/sampling.py), so side effects such as `TLCSet` and `RandomElement` happen only in
+those that are tried. With TLC's option `-generate`, each disjunction and `\E` inside the action is
+tried in random order too, up to the first step. That is `draws_values`.
 
 Compiled code makes the same choices from the same seed, so that the evaluator can repeat its
 walks. That is why this file has its own generator and shuffle. A *way* is one assignment of

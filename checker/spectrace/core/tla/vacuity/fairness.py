@@ -9,7 +9,7 @@ FALSE (`drop_goal`).
 The test compares text, so that the usual spec does without this search. Two actions count as the
 same if they are written at one place, and have the same constants, variables and quantified sets.
 With `Next == \E n \in S : Send(n)`, the condition `\A n \in S : WF_vars(Send(n))` passes, although
-its n is another bound name. With another set in place of S, it is *doubtful*.
+its n is another bound name. With another set in place of S, the search is needed.
 """
 
 from __future__ import annotations

@@ -1,9 +1,9 @@
 """Compiles the statements of an action to an LLVM function that writes the action's successors.
 
-States are *rows* of packed words. The function reads the row at `%src`, and appends a row to the
-buffer `%out` for each *path*: each way through the action's choices and branches that passes its
-guards. Nondeterminism becomes backtracking. A choice is a loop around everything that follows it,
-and a failed guard jumps to the next iteration. In pseudocode:
+A state vector (`row`) is an array of packed words. The function reads the one at `%src`, and
+appends one to the buffer `%out` for each path through the action's choices and branches that passes
+its guards. Nondeterminism becomes backtracking. A choice is a loop around everything that follows
+it, and a failed guard jumps to the next iteration. In pseudocode:
 
     choose n in S       for n in S:
     require ready[n]        if not ready[n]: continue
@@ -13,14 +13,11 @@ and a failed guard jumps to the next iteration. In pseudocode:
 The source state is copied to the buffer at the first assignment of a path, so a path that is
 disabled earlier copies nothing. From then on, expressions read the copy (`gen.row`).
 
-Further terms:
-
-- The *bound* is the state constraint of the instance. A successor outside it is *cut*: it is
-  counted in `%event` (events.py), but not kept.
-- A *filter* is an assignment that only removes elements from a set (filters.py).
-- The *memo* is a cache of the thread for properties (memos.py), and its first word counts dropped
-  self-loops. Only optimised code has it, so `has_memo` also switches on other optimisations.
-- A value is *narrow* if it fits in one word, and otherwise *wide*.
+A successor outside the instance's bound is counted in `%event` (events.py), but not kept. `memo` is
+the thread's cache for properties (memos.py), and its first word counts dropped self-loops. Only
+optimised code has it, so `has_memo` also switches on other optimisations. Values that fit in one
+word (narrow ones) and assignments that only remove elements from a set (filters.py) get special
+code.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
 """Estimates the size of the code for an expression, to decide which loops the compiler unrolls.
 
-Sets are small and their possible elements are known, so a quantifier or a loop can be *unrolled*:
-its body is copied for each element. That code runs faster, but it takes longer to compile, and the
-sizes of nested loops multiply. So a loop is unrolled only if its copies fit a budget.
+Sets are small and their possible elements are known, so a quantifier or a loop can be unrolled.
+That code runs faster, but it takes longer to compile, and the sizes of nested loops multiply. So a
+loop is unrolled only if its copies fit a budget.
 
 The *cost* of an expression is roughly its number of syntax nodes after that. For a body of cost 39,
 `forall` over 5 constants costs 200 and is unrolled. A second one around it would cost about 1,000,

@@ -1,7 +1,7 @@
 """Optimises a spec's machine code in subprocesses, while a search runs the code that it has.
 
-The code consists of one or more LLVM *modules*. Each is replaced on its own, and a *step* is one
-rebuild of a module with more effort.
+The code consists of one or more LLVM *modules*. Each is replaced on its own, and in tiers: each
+step rebuilds a module with more effort.
 
 For most instances LLVM would take longer than the search, so the first build has no optimisation,
 no memos (caches for properties), and only short loops unrolled. A search that lasts gets
@@ -19,9 +19,9 @@ A step starts when the search has run, and is expected to go on, long enough to 
 call into LLVM in a thread, a subprocess can be ended. The IR is generated in the main thread, since
 Python's lock would stall the search anyway.
 
-If the search ends first, or was too busy, the cache keeps a *note*: the seconds after which the
-next search of this code may start to optimise. At first that is 0, so it starts at once. If it ends
-first too, later ones do not try before they have run twice as long.
+If the search ends first, or was too busy, the cache records the seconds after which the next search
+of this code may start to optimise. At first that is 0, so it starts at once. If it ends first too,
+later ones do not try before they have run twice as long.
 """
 
 from __future__ import annotations

@@ -2,8 +2,7 @@
 
 The search keeps no edges, so the kernels (../kernels/liveness/graph.py) compute the successors of
 each state again, and look them up. properties.py and lassos.py then look for fair cycles in the
-result. A *kernel* is a compiled function that works on arrays of words. A state is a *row* of such
-words, and is named here by its number in the search's store.
+result. A state is named by its number in the search's store.
 
 Fairness refers to the *label* of a step: its action with the values of its parameters, such as
 `send(n1)`. The code of the search does not report these. So the actions are compiled again as a

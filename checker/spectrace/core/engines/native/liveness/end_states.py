@@ -2,8 +2,8 @@
 
 With symmetry, the edges rename identities, and a tableau for `forall p. always eventually P(p)`
 would have to be renamed with them. But if no fair cycle exists (`LassoFinder.has_fair_cycle`),
-every fair behaviour *ends*: from some point on it repeats one state. That formula then means that
-`forall p. P(p)` is true in the end state, which is one condition, and the same for a whole orbit.
+every fair behaviour ends by stuttering in one state. That formula then means that `forall p. P(p)`
+is true in the end state, which is one condition, and the same for a whole orbit.
 
 `strengthen` replaces each quantified part by such a condition. That is exact for `always
 eventually` and `eventually always`. Other parts also depend on the way to the end, as `eventually

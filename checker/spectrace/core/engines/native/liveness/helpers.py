@@ -1,11 +1,11 @@
-"""Runs searches of one state graph side by side, in *helper* threads.
+"""Runs searches of one state graph in parallel, in worker threads.
 
-A helper only calls kernels and NumPy on arrays, which release Python's lock. It *delegates* all
-else to the thread that has started it, and waits for the answer. So machine code, the reference
-evaluator and the tableaux are used by one thread, as they are without helpers, and the limits and
-Ctrl-C, which only that thread notices, interrupt them.
+A worker only calls kernels and NumPy on arrays, which release the GIL. It delegates all else to the
+thread that has started it, and waits for the answer. So machine code, the reference evaluator and
+the tableaux are used by one thread, as they are without workers, and the limits and Ctrl-C, which
+only that thread notices, interrupt them.
 
-Helpers work ahead, and may give up at any time. What they leave, the caller does itself.
+Workers run speculatively, and may give up at any time. What they leave, the caller does itself.
 """
 
 from __future__ import annotations

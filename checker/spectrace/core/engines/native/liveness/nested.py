@@ -9,8 +9,7 @@ the `visits`.
 product.py runs the tableau along the graph. That gives the *entries*, at which a cycle with an
 ending may begin, and the stems to them. The cycles are then found as for the simple forms, since
 that code follows the fairness of actions and the outer `forall` through the renamings of a
-symmetric graph. A *case* gives values to that `forall`, and a *node* of the graph is a state with a
-case.
+symmetric graph. A node of the graph is a state with a valuation (`case`) of that `forall`.
 """
 
 from __future__ import annotations

@@ -6,17 +6,17 @@ say where a counterexample BEGINS, where it STAYS, and what it VISITS infinitely
 compiles and evaluates the conditions and sets the marks, and lassos.py finds the cycles. Nested
 formulas need an automaton (nested.py).
 
-A *case* is one choice of values for the outer `forall`. With symmetry, an edge renames the
-identities, such as n1 and n2, and so may turn one case into another. These cases are checked
-together, and `moves[perm, case]` is the case after an edge with that permutation. Inner quantifiers
-over identities are not tracked, but the states in which behaviours end may decide them
-(end_states.py). If not, or if tracking costs too much, a second search has no symmetry.
+The outer `forall` is checked for each valuation (`case`) of its variables. With symmetry, an edge
+renames the identities, such as n1 and n2, and so may turn one valuation into another. These are
+checked together, and `moves[perm, case]` is the valuation after an edge with that permutation.
+Inner quantifiers over identities are not tracked, but the states in which behaviours end may decide
+them (end_states.py). If not, or if tracking costs too much, a second search has no symmetry.
 
 `recoverable` says that a condition can be reached from every state without the steps of faults.
 That needs only a backward search from the condition.
 
 Both checks use a `LivenessGraph` (edges.py), in which the states keep the numbers of the search. A
-*row* is a state packed into 64-bit words, and a *slot* is the place of one variable in it.
+slot is the place of one variable in a state vector.
 """
 
 from __future__ import annotations

@@ -1,13 +1,14 @@
 """The array in which a search stores its states, and compresses old ones to save memory.
 
-A state is a *row* of 64-bit words, and rows are in the order in which they were found. A search
-mostly meets recent states again, so those stay as they are. Older ones are compressed in *blocks*
-of consecutive rows (../kernels/search/packed_rows.py), which a `directory` lists.
+A state vector (`row`) consists of 64-bit words. The vectors are in the order in which they were
+found. A search mostly meets recent states again, so those stay as they are. Older ones are
+compressed in *blocks* of consecutive states (../kernels/search/packed_rows.py), which a `directory`
+lists.
 
-The address space for all rows is reserved at once, so row n is always at the same address. When it
-is compressed, its page goes back to the system.
+The address space for all states is reserved at once, so state n is always at the same address. When
+it is compressed, its page goes back to the system.
 
-Rows that wait to be expanded may be compressed too. Kernels read the state that they expand at its
+The states of the frontier may be compressed too. Kernels read the state that they expand at its
 address, so the next ones are written there again: the *window*. It moves on with the search.
 """
 

@@ -1,8 +1,8 @@
 """Stops machine code at a time limit or at Ctrl-C.
 
 Python handles no signal while a compiled function runs, but another thread can write to memory. So
-compiled loops poll a flag (a "cell"), and return at once if it is 1; their result is then invalid.
-Invariant: a cell stays set until the next `with` block, or until `clear`.
+compiled loops poll a flag (`cell`), and return at once if it is 1; their result is then invalid.
+Invariant: a flag stays set until the next `with` block, or until `clear`.
 """
 
 from __future__ import annotations

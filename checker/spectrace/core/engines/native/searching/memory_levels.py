@@ -1,16 +1,15 @@
 """The half of the search in memory that loads, saves and hands over whole levels.
 
-A *level* is the states at one depth of the breadth-first search. The first levels are the initial
-states, or come from a checkpoint (`--resume`). Finished ones go to one of three places:
+The first levels are the initial states, or come from a checkpoint (`--resume`). Finished ones go to
+one of three places:
 
 - a checkpoint (checkpoint.py), from time to time and when the search is stopped;
 - a search from disk (external.py), when the memory is full;
 - a search with larger *capacities* (finished.py), when a value has outgrown its room in a state.
 
-`MemorySearch` (search.py) extends this class, and finds the levels in between. A state is a *row*
-of words. `partition` holds the rows, their parents and their hash table, and `_ends` has the number
-of states up to the end of each finished level. A *witness* is the first state in which a watched
-predicate is true.
+`MemorySearch` (search.py) extends this class, and finds the levels in between. `partition` holds
+the state vectors, their parents and their hash table, and `_ends` has the number of states up to
+the end of each finished level. A *witness* is the first state in which a watched predicate is true.
 """
 
 from __future__ import annotations

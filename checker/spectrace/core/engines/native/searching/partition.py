@@ -1,18 +1,18 @@
 """The stored states of a search and their hash table, and how these grow within a memory limit.
 
-A *partition* has three arrays: the *arena*, with each state as a *row* of words, in the order
-found; the parent of each row; and a hash table of 2**bits *groups* of slots (../kernels/table.py).
-A search in memory has one partition, and a search from disk has one for each thread.
+A *partition* has three arrays: the *arena*, with the state vectors (`rows`) in the order found; the
+parent of each; and a hash table of 2**bits *groups* of slots (../kernels/table.py). A search in
+memory has one partition, and a search from disk has one for each thread.
 
 The kernels (../kernels/search/bfs.py) fill these arrays, but cannot allocate. They return
-ARENA_FULL at CAPACITY rows, and `grow` then doubles the table. If a larger table would not fit, it
-allows a higher load instead. Old rows may be compressed (arena.py); those that are expanded next
-are then restored in a *window*.
+ARENA_FULL at CAPACITY states, and `grow` then doubles the table. If a larger table would not fit,
+it allows a higher load instead. Old states may be compressed (arena.py); those that are expanded
+next are then restored in a *window*.
 
 A partition is also a `Worker`, with the buffers of one thread. So `put(COUNT=...)` writes a field
 that the kernels share (../kernels/fields.py), and `self.count` reads it.
 
-Invariant: a partition stays within its memory limit, and keeps all rows, parents and hash table
+Invariant: a partition stays within its memory limit, and keeps all states, parents and hash table
 entries when it grows.
 """
 

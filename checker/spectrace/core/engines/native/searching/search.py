@@ -1,30 +1,31 @@
 """The breadth-first search in memory: drives the kernels level by level, within the limits.
 
-A *level* is the states at one depth. The search knows a spec only as a `Kernel`, the addresses of
-its compiled functions, and a state only as a *row* of words. The inner loops are machine code too
-(`KERNELS`, from ../kernels/search/). They return often, so that this class can check the limits,
-report progress, save, compress old rows, and *upgrade* to optimised code.
+The search knows a spec only as a `Kernel`, the addresses of its compiled functions, and a state
+only as a vector of words (`row`). The inner loops are machine code too (`KERNELS`, from
+../kernels/search/). They return often, so that this class can check the limits, report progress,
+save, compress old states, and *upgrade* to optimised code.
 
 That work comes in *slices* of one thread, or in *rounds* of several (parallel.py) if a level has
 enough of it. Both number the states in the same order.
 
-One `Partition` holds the rows (in its *arena*), their parents and their hash table. A state's id is
-its index there, so the arena is also the queue:
+One `Partition` holds the state vectors (in its arena), their parents and their hash table. A
+state's id is its index there, so the arena is also the queue:
 
     ids    0 ......... source ............... end .............. count
            expanded    rest of this level     next level so far
 
 Invariant: the `SearchOutcome` is the same for any number of threads, unless a limit ended a level
 early. *Events* (violations, evaluation errors and deadlocks) are handled at the end of a level, and
-of equal events the one with the least row, compared word by word, is reported.
+of equal events the one with the least state vector, compared word by word, is reported.
 
 A counterexample must also be the same as in the searches that store no parents, such as the one
 from disk. A level is *wide* if it has at least PARALLEL_LEVEL states. In the *narrow* levels before
 the first wide one, a path follows the stored parents, which those searches can find by a small
-search of their own. From the first wide level on, it takes the predecessor with the least row.
+search of their own. From the first wide level on, it takes the predecessor with the least state
+vector.
 
-The first levels may be *carried* over from a search in whose rows a set or sequence had too little
-room, or *capacity* (finished.py).
+The first levels may be *carried* over from a search in which a set or sequence had too small a
+capacity (finished.py).
 """
 
 from __future__ import annotations

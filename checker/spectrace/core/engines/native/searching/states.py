@@ -4,10 +4,10 @@ After the search, other code needs its states: to print a counterexample, to che
 refinement, or to warn of actions that were never enabled. `StateStore` is the base class of all
 searches. It answers for a search in memory, and the one from disk overrides what differs.
 
-A state is a *row* of words; in memory, its id is its position in breadth-first order. A *partition*
-has the rows and their hash table. A *predicate* is a compiled condition on a state, with one bit in
-a mask. Queries run machine code, which only a flag can stop (halt.py). So long ones run within
-`halting()`, and call `check_halt` before they trust a result.
+In memory, a state's id is its position in breadth-first order. A `Partition` has the state vectors
+and their hash table. A *predicate* is a compiled condition on a state, with one bit in a mask.
+Queries run machine code, which only a flag can stop (halt.py). So long ones run within `halting()`,
+and call `check_halt` before they trust a result.
 """
 
 from __future__ import annotations

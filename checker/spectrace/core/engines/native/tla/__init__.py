@@ -8,7 +8,7 @@ functions. These terms are used throughout:
     term     a node of the model's syntax graph (core/tla/semantics/terms.py)
     id       32 bits that stand for a value. Equal values have the same id
     heap     the memory in which each set and function is stored once (../kernels/heap/)
-    row      a state as an array of ids, which is what the search in ../searching/ stores
+    row      a state vector: an array of ids, which is what the search in ../searching/ stores
     kernel   a precompiled function that generated code calls, such as the union of two sets
     context  the memory of one thread: its bound names, its stack of ids, and its caches
     unit     a term that is compiled to a function of its own
@@ -17,7 +17,7 @@ functions. These terms are used throughout:
 The modules, from values to searches:
 
 - heap.py: the heap, the context of a thread, and the conversion between values and ids.
-- layout.py: where the variables are in a row. partition.py, splitting.py: those that are in parts.
+- layout.py: where the variables are in a state vector. partition.py, splitting.py: split variables.
 - rewriting.py, analysis.py: simpler terms; what a term costs and reads.
 - selecting.py: filters and quantifiers over large sets that do not build what they reject.
 - units.py: the terms that have code and a memo of their own.
@@ -43,11 +43,12 @@ The main decisions:
 
 - Sets are stored in TLC's order. Inserting needs a few deep comparisons, but loops, `CHOOSE` and
   folds then have TLC's order without sorting, whichever ids the threads happened to assign.
-- Machine code handles only the usual case. An operand of an unexpected kind sets the flag DOUBT and
-  gives a harmless value. At the end of the enclosing unit, the reference evaluator evaluates the
-  unit's term again. If it fails too, it gets the enclosing units, and finally all steps of the
-  state. Operators without machine code take the same way. So only the reference evaluator decides
-  what is an error, but the machine code must evaluate everything in which TLC might find one.
+- Machine code has only the fast path. On an operand of an unexpected kind it bails out: it sets the
+  flag DOUBT and gives a harmless value. At the end of the enclosing unit, the reference evaluator
+  evaluates the unit's term again. If it fails too, it gets the enclosing units, and finally all
+  steps of the state. Operators without machine code take the same way. So only the reference
+  evaluator decides what is an error, but the machine code must evaluate everything in which TLC
+  might find one.
 - A costly term has a memo, keyed by the ids of the paths that it reads, such as `log[i]`. A
   quantifier that begins with `m.type = "vote"` reads only those elements of its set. That part of a
   set of messages has far fewer values than the set, which has about as many as there are states.
@@ -70,13 +71,13 @@ The main decisions:
   the heap and miss every cache. After its first states, a search starts again with up to six ids
   for such a variable, each for the elements or keys in one range. These parts have few values.
   General code joins and splits them, and flat code works on the parts.
-- With `SYMMETRY` or `VIEW`, a row has a key and the state as it was found, as in TLC. That doubles
-  the row, but gives TLC's counts also for specs that are not quite symmetric, and every path is a
-  behaviour. Without symmetry, a view that only lists variables needs no key: these come first in
-  the row.
+- With `SYMMETRY` or `VIEW`, a state vector has a key and the state as it was found, as in TLC. That
+  doubles its size, but gives TLC's counts also for specs that are not quite symmetric, and every
+  path is a behaviour. Without symmetry, a view that only lists variables needs no key: these come
+  first in the vector.
 
-Without an archive or a VIEW, the heap of a search in memory only grows, and `--save` appends it
-to the file `values`. When memory is full, rows without keys go to sorted levels
+Without an archive or a VIEW, the heap of a search in memory only grows, and `--save` appends it to
+the file `values`. When memory is full, state vectors without keys go to sorted levels
 (../searching/external.py) for as long as the heap is small. All others go to disk.py, which empties
 the heap again and again, as an archive does. So whatever holds ids must be reset by
 `Machine.forget_values`.

@@ -9,7 +9,7 @@ takes the first of these that applies:
 - Its operator has a *rule*: a Python function that writes the code, mostly as a call of a
   precompiled *kernel*, and calls the emitter back for the operands (expressions.py and others).
 - Its operator has a definition in TLA+, which is inlined.
-- It is left to the reference evaluator in Python, as is anything that raises a *doubt* at run time.
+- It is left to the reference evaluator in Python, as is anything that bails out at run time.
 
 A value is the 32-bit *id* of an interned value. A set or function is built by pushing ids on a
 stack and interning them. Bound names live in the *context*, the memory of the running thread, where
@@ -22,9 +22,9 @@ The methods return *operands*: the name of a register, or an int that is known a
 `word(h.X)` points to a field of the context. No id is 0, so 0 stands for "no value". A *binder*,
 such as a quantifier, has its bound name as `data`, and the operands (set, formula).
 
-A kernel that meets an error or an unusual value raises a doubt: it sets a flag in the context and
-returns 0. The unit's value then comes from the reference evaluator, which also reports errors. So
-whatever may fail in TLC must be evaluated here too, even if its value is not needed.
+A kernel that meets an error or an unusual value bails out (`doubt`): it sets a flag in the context
+and returns 0. The unit's value then comes from the reference evaluator, which also reports errors.
+So whatever may fail in TLC must be evaluated here too, even if its value is not needed.
 
 A term `has_effects` if it prints or draws a random value, for example; it must be evaluated neither
 early nor from a cache. A set is *lazy* if it may be too large to list, as `SUBSET S` or `Nat`, so

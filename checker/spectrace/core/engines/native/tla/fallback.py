@@ -1,13 +1,13 @@
 """The callbacks from the machine code of a TLA+ model to the reference evaluator in Python.
 
-Machine code handles only the usual case. On anything else, such as `f[k]` with a missing key, it
-sets the status DOUBT in its thread's *context*. At the end of the running *unit*, a term that was
-compiled to a function, it calls `_evaluate`. That decodes the unit's inputs from their 32-bit ids,
-has the evaluator compute the term, and encodes the result.
+Machine code has only the fast path. On anything else, such as `f[k]` with a missing key, it bails
+out: it sets the status DOUBT in its thread's *context*. At the end of the running *unit*, a term
+that was compiled to a function, it calls `_evaluate`. That decodes the unit's inputs from their
+32-bit ids, has the evaluator compute the term, and encodes the result.
 
-If the evaluator fails too, the doubt passes to the calling unit, up to a whole formula or all steps
+If the evaluator fails too, the calling unit bails out as well, up to a whole formula or all steps
 of the state (`_expand`). Only a failure there is an error of the spec, and sets the status FAILED.
-The time in Python is charged to the *culprit*, the unit where the doubt began (slowness.py).
+The time in Python is charged to the unit that bailed out first (slowness.py).
 
 Machine code and Python exchange data through words of memory, whose indices `h` names
 (heap_fields.py): `context.words` belong to one thread, and `heap.words` to all. A callback gets the

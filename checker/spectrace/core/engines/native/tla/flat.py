@@ -6,8 +6,8 @@ linker.py has it written again by the same rules, but with this emitter, which i
 
 - Kernels are replaced by inline *shortcuts* (shortcuts.py). If `pc` has had one domain in all
   sampled states, it is read like an array.
-- Loops over constant sets are unrolled (speculation.py), and a unit that is the same in each round
-  of a loop is evaluated only once.
+- Loops over constant sets are unrolled (speculation.py), and a unit that is the same in each
+  iteration of a loop is evaluated only once.
 - A called unit is inlined if that is estimated to be cheaper than its *memo*, the cache of its
   values. Costs are *work*, in machine instructions, and sizes are lines of IR.
 - A successor is written straight into the output buffer, as a copy of its source with the changed
@@ -22,10 +22,9 @@ operands of the terms that are evaluated already (writer.py). Values are 32-bit 
 none. `word(h.X)` points to a field of the running thread (../kernels/heap/heap_fields.py). A unit
 for an action has a `goal` (units.py), which `is_test` if it belongs to an ENABLED.
 
-Three more words come from the general code. A *name* is a term for a variable, a primed variable or
-a bound name; whoever assigns one must restore it afterwards. A *path* is a name or a selection from
-one, such as `log[i]`; a memo is keyed by the values of the paths that its unit reads. Code raises a
-*doubt* when it meets something unusual, and the reference evaluator in Python then takes over.
+Whoever assigns a variable or a bound name must restore it afterwards. As in the general code, a
+memo is keyed by the access paths that its unit reads, such as `log[i]`, and `doubt` bails out to
+the reference evaluator.
 """
 
 from __future__ import annotations

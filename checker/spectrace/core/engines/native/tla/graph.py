@@ -1,8 +1,8 @@
 """Builds the state graph of a finished TLA+ search, for the check of temporal properties.
 
-The search stores states as *rows* of ids. Unless it has also kept all edges, the machine code
-computes the successors again, and looks them up. The edges of state n are
-targets[ends[n]:ends[n + 1]], without stuttering steps.
+The search stores states as vectors of ids. Unless it has also kept all edges, the machine code
+computes the successors again, and looks them up. The edges of state n are targets[ends[n]:ends[n +
+1]], without stuttering steps.
 
 An *atom* is a formula without temporal operators, about a state or a step, such as P and Q in
 `P ~> Q`. It is compiled, and evaluated on demand for many states or edges at once.
@@ -11,10 +11,10 @@ With a VIEW or a symmetry, the state that is stored for a target may differ from
 led there. An atom about a step must see that successor, so it is kept for each edge, as its
 *arrival*.
 
-The search may have compressed its rows. Atoms are then evaluated on restored copies of a few at a
+The search may have compressed its states. Atoms are then evaluated on restored copies of a few at a
 time. Only what follows edges in machine code needs them all restored.
 
-The work is done in *rounds*. Between two, the limits are tested, and busy code may be optimised.
+The work is done in batches. Between two, the limits are tested, and busy code may be optimised.
 """
 
 from __future__ import annotations

@@ -8,8 +8,8 @@ converts them. Many rules are one call of a *kernel*, a precompiled function in 
 for `Append`. One with an operator argument, such as `SelectSeq`, emits a loop with that argument
 inlined: it notes the top of a stack (`mark`), pushes items, and interns them once at the end.
 
-A kernel that gets a wrong operand raises a *doubt*, which leaves the term to the reference
-evaluator in Python. So some calls are there only to check an operand, and their result is unused.
+A kernel that gets a wrong operand bails out, which leaves the term to the reference evaluator in
+Python. So some calls are there only to check an operand, and their result is unused.
 """
 
 from __future__ import annotations

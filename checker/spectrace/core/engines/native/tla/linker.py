@@ -1,16 +1,16 @@
 """The tiered JIT compiler for TLA+: compiles all code quickly, and hot code again with care.
 
 A *unit* is a term with a function of its own (units.py). Most run too rarely to repay LLVM's
-optimiser. So each counts its runs, and goes through these levels:
+optimiser. So each counts its runs, and goes through these tiers:
 
     0  *general* code, unoptimised, which calls a precompiled *kernel* for each operator
     1  once it is busy: *flat* code, specialised to the shapes of the values so far (flat.py)
     2  once it is very busy: flat code with longer unrolled loops, and all of LLVM's passes
 
-Flat code that meets another shape falls back on the general code, which counts as a *retry*. A
-*doubt* is a fall back on the reference evaluator in Python. With too many of either, the unit is
-written again for a new sample. After MAX_FAILURES such wrong guesses, or if it has side effects, a
-busy unit gets lightly optimised general code instead.
+Flat code that meets another shape falls back on the general code, which counts as a *retry*. With
+too many retries or bail-outs to the reference evaluator (`doubts`), the unit is written again for a
+new sample. After MAX_FAILURES such wrong guesses, or if it has side effects, a busy unit gets
+lightly optimised general code instead.
 
 Units are called through a table, so their code can be replaced while threads run. Each thread
 counts in a *record* for each unit its RUNS, its RETRIES, and the HITS of its *memo*, the cache of
@@ -19,7 +19,7 @@ its values. A unit *joins* if it rebuilds a variable that is stored in parts (pa
 machine.py calls `compile_pending` for new units, and from time to time `is_due` and `optimise`.
 These two take:
 
-    records     a row for each unit's number, with its record summed over all threads; the
+    records     an entry for each unit's number, with its record summed over all threads; the
                 columns are `h.RUNS` and so on (heap_fields.py)
     busy_runs   the weighted runs that make a unit busy: BUSY_RUNS, or fewer if the runs so far
                 are only a sample of the work to come; tests lower it too

@@ -1,29 +1,20 @@
 """A TLA+ model as machine code, with the heap of its values and the contexts of its threads.
 
-A `Machine` joins the parts of this package, and is what searches and simulations run. Its terms
-(__init__.py has more):
+A `Machine` joins the parts of this package, and is what searches and simulations run. __init__.py
+introduces its main data structures.
 
-    id        32 bits that stand for a value in the *heap*, which stores each once; 0 is no value
-    row       a state as the search stores it: 64-bit words with two ids each
-    key       the start of a row, which identifies the state if VIEW or SYMMETRY needs that
-    column    one id of a state; a variable has several if it is split into parts (partition.py)
-    level     the depth of a state, stored after its variables if `TLCGet("level")` is read
-    unit      a term that is compiled to a function; its *memo* caches its values
-    kernel    a precompiled function that units call, such as the union of two sets
-    fallback  the reference evaluator in Python, which takes over for errors and unusual cases
-    context   the stack and the memos of one thread
-    flat      a busy unit's second code, specialised to the *shapes* of the values seen so far,
-              such as the fields of records; the first, *general* code handles all values
-    effects   what a formula does besides having a value, such as `Print` or `TLCSet`
-    register  a cell that `TLCSet` writes; the `bank` holds these and the random generator
+A state vector (`row`) has two ids in each 64-bit word. Each id is a `column`, and a variable has
+several if it is split into parts (partition.py). The vector begins with a key if VIEW or SYMMETRY
+needs one, and has the state's depth after the variables if `TLCGet("level")` is read. `bank` holds
+the registers of `TLCSet`, and the random generator.
 
 Python and machine code share memory. `heap.words[h.X]` is a field for all threads, and
 `context.words[h.X]` one of a thread; ../kernels/heap/heap_fields.py describes each. `STEPS` and
 `OPERATORS` are libraries of kernels, whereas `h.STEPS` is the field for the unit of `Next`.
 
-Creating a machine rewrites the model's formulas and plans the rows. `compile` makes a unit of each
-formula, and fills the shared fields. `make_kernel` gives the search its entry points, and
-`optimise` recompiles busy units meanwhile.
+Creating a machine rewrites the model's formulas and lays out the state vector. `compile` makes a
+unit of each formula, and fills the shared fields. `make_kernel` gives the search its entry points,
+and `optimise` recompiles busy units meanwhile.
 
 Machine code holds raw addresses and ids. So several attributes exist only to keep an array or a
 callback alive, and whatever holds an id must be kept or reset by `forget_values`.

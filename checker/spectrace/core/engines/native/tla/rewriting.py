@@ -1,6 +1,6 @@
 r"""Normalises the terms of a TLA+ model before they are compiled to machine code.
 
-The code generator then needs fewer cases, and fewer terms are left to Python. For example:
+The code generator then needs fewer rules, and fewer terms are left to Python. For example:
 
     P => Q               IF P THEN Q ELSE TRUE
     a > b                b < a
@@ -13,15 +13,13 @@ shares its code and its cache. Invariant: the reference evaluator gives a result
 original, since machine code falls back on it with the rewritten term. That includes evaluation
 errors, so a rewrite must not drop an operand that may fail.
 
-On the way, the rewriter notes what the model needs from the search, such as the level. A
-*register* is what `TLCGet` and `TLCSet` name by their first argument.
+On the way, the rewriter notes what the model needs from the search, such as the level.
 
 A `Term` has a `kind`, `operands`, and `data` that depends on the kind: the operator's name for
 BUILTIN and for EFFECT (a built-in with side effects), the bound name for a quantifier, the
 `Function` for a CALL. `free` has the variables and bound names that it depends on. `make` returns
 one object for equal terms, so `is` compares them. An ACTION wraps a formula that traces show by
-name. The *reference* evaluator and search are those in plain Python; NotCompilable leaves the
-model to them.
+name. NotCompilable leaves the model to the reference evaluator.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Runs the exhaustive search of a TLA+ model in machine code, from compiling it to the outcome.
 
-`TlaExploration` compiles the model to a `Machine`, in which a state is a *row* of ids of values in
+`TlaExploration` compiles the model to a `Machine`, in which a state is a vector of ids of values in
 a *heap*, and drives the general search (../searching/) through these stages:
 
 - The search begins in memory (search.py). It is a *sequential* one (sequential.py) if it goes depth
@@ -8,21 +8,16 @@ a *heap*, and drives the general search (../searching/) through these stages:
 - Early on it may stop with the cause LAYOUT, to *split* a variable with very many values into parts
   (partition.py). The model is then compiled again, and the search starts over. A search that is
   saved makes this choice in a short *trial* first.
-- When memory is full, it moves to disk: to sorted rows if the heap is small and the order of the
-  states does not matter, and otherwise to serialised states (disk.py).
+- When memory is full, it moves to disk: to sorted state vectors if the heap is small and the order
+  of the states does not matter, and otherwise to serialised states (disk.py).
 
 The machine code says only where something is wrong, as an *event* with the path to its state. The
 caller has the reference evaluator in Python find out what.
 
 The base class (../search_runner.py) runs the stages in `_run_search`, calls the methods under "for
-SearchRunner", and keeps the current search in `self.search`. Further terms:
-
-    level      the states at one depth
-    kernel     the addresses of the machine code, as the general search needs them
-    layout     how the variables are spread over a row; `partitions` lists those that are split
-    effects    operators such as `Print` and `TLCSet`, for which it matters how often they run
-    registers  the values that `TLCSet` stores
-    atoms      strings and big numbers; in `build_graph`, the conditions of temporal formulas
+SearchRunner", and keeps the current search in `self.search`. `partitions` lists the variables that
+are split. `atoms` are the heap's strings and big numbers, except in `build_graph`, where they are
+atomic propositions.
 
 `heap.words` has the fields that Python shares with the machine code. HALT tells that code to stop
 at once, LIMIT is the most bytes that the heap may take, and FULL says that it has reached them.

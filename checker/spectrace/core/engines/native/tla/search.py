@@ -1,13 +1,13 @@
 """The breadth-first search of a compiled TLA+ model in memory.
 
-A state is a *row* of ids, and the values behind the ids are in the *heap* (__init__.py). The
-general search (../searching/) knows only rows. This subclass adds what depends on the heap or on
-TLC:
+A state is a vector of ids, and the values behind the ids are in the *heap* (__init__.py). The
+general search (../searching/) knows only these vectors. This subclass adds what depends on the heap
+or on TLC:
 
-- It stops when rows and heap together fill the memory.
+- It stops when states and heap together fill the memory.
 - Early on, it may stop so that a variable with very many values is *split* into parts with few. The
   search then starts again with these `partitions`. (`self.partition` is something else: the general
-  search's table of rows.)
+  search's table of states.)
 - If it is deep and its values keep growing, as with a spec that follows a recorded trace, it starts
   an *archive* that stores them compactly, so that the heap can be emptied between slices of levels.
 - Under a VIEW, it removes the values of successors that were not stored (collector.py).

@@ -16,8 +16,8 @@ difference.
 Conjuncts that run rarely, or that follow several branches, become a *unit*: a function of their
 own. ENABLED uses the same code, but stops at the first step (`Goal.is_test`), and a simulation may
 try the branches in random order (`Goal.draws_values`). At a conjunct of any other form, such as
-`x' > x` with a missing x', the code raises a *doubt*, and the reference evaluator in Python takes
-all steps of the state.
+`x' > x` with a missing x', the code bails out (`doubt`), and the reference evaluator takes all
+steps of the state.
 
 The functions run at compile time, and write LLVM IR through `code` (emitter.py):
 
@@ -28,7 +28,7 @@ The functions run at compile time, and write LLVM IR through `code` (emitter.py)
     code.bind, code.preserve  let a block change some names, and restore them at its end
 
 An `Operand` is the name of an LLVM register, or an int if its value is known at compile time. The
-body of a loop returns whether to leave it, usually by `has_stopped`: after a doubt or a halt, or
+body of a loop returns whether to leave it, usually by `has_stopped`: after a bail-out or a halt, or
 when no more steps are wanted. At run time each TLA+ value is an integer, its *id*, and the number n
 has the id 2n + 1. Numbers of ways are held as ids, so that a unit can cache them like any value.
 

@@ -2,7 +2,7 @@
 
 After a search, this tells which branches and premises were never used, and decides `_POSSIBLE`
 (vacuity.py and possibilities.py in core/checking/tla/). The predicates are compiled, and run over
-the stored states, which are *rows* of ids, in several threads.
+the stored states in several threads.
 
 Each predicate is dropped at its first witness. Many are true only deep in a search, so it pays to
 try a sample of all levels first. Then only rare or false predicates are evaluated in every state.

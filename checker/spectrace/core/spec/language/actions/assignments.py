@@ -1,12 +1,11 @@
 """Type-checks the assignments of an action, and translates them to the IR.
 
 It also checks which variables they may write: an action of a process may assign only that process's
-variables and *ghosts*, which are auxiliary variables that no step depends on. Errors are reported
-without stopping.
+variables and ghosts. Errors are reported without stopping.
 
-The target of an assignment becomes a variable and a *path* of indices and fields. A variable of a
-process with several members is *keyed*: it is a map from their identities. So within that process,
-`log[i].term := t` has the path `self`, `i`, `term`.
+The target of an assignment becomes a variable and an access path of indices and fields. A variable
+of a process with several members is *keyed*: it is a map from their identities. So within that
+process, `log[i].term := t` has the path `self`, `i`, `term`.
 """
 
 from __future__ import annotations

@@ -3,8 +3,8 @@
 Each body is first typed and translated alone (statements.py). The declarations differ in what is
 added around it:
 
-- An action keeps its parameters. But one that ranges over a quorum family is *drawn*: a family is a
-  set and not a type, so the parameter becomes a `choose` at the start of the body.
+- An action keeps its parameters. But one that ranges over a quorum family does not stay: a family
+  is a set and not a type, so the parameter becomes a `choose` at the start of the body.
 - A handler `on Vote(t) from s` becomes an action named `on Vote`, with a `Receive` that binds t and
   s. A second handler of that message in the process is `on Vote#2`.
 - A *procedure*, which is a definition with a block, yields nothing, because its calls are inlined
@@ -12,7 +12,7 @@ added around it:
 
 Then come the passes that need whole bodies: flow.py finds double assignments, commute.py checks
 that the order of a `for` does not matter, counters.py protects the program counters of `steps`, and
-../addresses.py makes it a fault to send to a number that no process has.
+../addresses.py makes it an evaluation error to send to a number that no process has.
 
 Here `s` is the parsed syntax, `ir` the typed statements and expressions, and `m` the parts of a
 Model. Errors are collected in `report`, and reading goes on after one, with the type `Unknown`

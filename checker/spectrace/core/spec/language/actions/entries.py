@@ -1,7 +1,8 @@
 """What a `for` statement needs to know about the entries of dictionaries.
 
-A loop over `d.items()` or `d.values()` ranges over the keys, and reads each value when its round
-begins, as Python does. So commute.py sees these reads, and allows a round to change `d[k]`.
+A loop over `d.items()` or `d.values()` ranges over the keys, and reads each value when its
+iteration begins, as Python does. So commute.py sees these reads, and allows an iteration to change
+`d[k]`.
 """
 
 from __future__ import annotations

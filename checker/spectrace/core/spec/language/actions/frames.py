@@ -1,7 +1,7 @@
-"""Names what a step remembers between two rounds of a loop, so that a lemma can be about it.
+"""Names what a step remembers between two iterations of a loop, so that a lemma can be about it.
 
-A proof for any size may take each round as a step (proofs/loop_steps.py). The *frame* of a step has
-the variables that this needs. For an action `Ack`, a lemma writes them as:
+A proof for any size may take each iteration as a step (proofs/loop_steps.py). The *frame* of a step
+has the variables that this needs. For an action `Ack`, a lemma writes them as:
 
     Ack.looping    is the step at the head of its first loop? The next has `Ack.looping_2`
     Ack.n          the local n; `Ack.index` and `Ack.items` for a loop over a sequence

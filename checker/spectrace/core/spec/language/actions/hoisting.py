@@ -2,7 +2,7 @@
 
     send At(find(x))        found := none
                             for i in indices(q)
-                                found := what the round of `find` makes of it
+                                found := what the iteration of `find` makes of it
                             send At(found)
 
 A loop in a quantifier, a comprehension or a recursive call stays where it is.

@@ -1,8 +1,8 @@
 """Removes `return`, `break` and `continue` from typed statements.
 
-A jump leaves a *region*: the body of a step or procedure, a loop, or one of its rounds. Statements
-are typed with `SetFlag(flag, True)` for each jump, where the flag names the region. Most of these
-then vanish, as what they skip moves into the other branch of an `if`:
+A jump leaves a *region*: the body of a step or procedure, a loop, or one of its iterations.
+Statements are typed with `SetFlag(flag, True)` for each jump, where the flag names the region. Most
+of these then vanish, as what they skip moves into the other branch of an `if`:
 
     if n > 2                    if n > 2
         return                      pass

@@ -8,7 +8,7 @@ else. It becomes a quantifier:
             return false
 
 A local that a loop only sets to one constant, or raises by `max`, or lowers by `min`, gets its
-value after the loop, from the set of the candidates that the rounds have collected.
+value after the loop, from the set of the candidates that the iterations have collected.
 """
 
 from __future__ import annotations

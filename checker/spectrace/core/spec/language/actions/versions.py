@@ -1,4 +1,4 @@
-"""Replaces the locals that are assigned again (variables.py) by a `let` for each of their values.
+"""Replaces the locals that are assigned again (variables.py) by a `let` for each value, as in SSA.
 
     let n = 0                       let n1 = 0
     if ready                        let n2 = (let n3 = n1 + 1. n3) if ready else n1

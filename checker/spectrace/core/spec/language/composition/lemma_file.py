@@ -15,8 +15,8 @@ Otherwise its proof would say nothing about the spec. So the file may not guard 
 anything but its own ghosts, or change what a name of the spec means. Its `assume` excludes
 instances, and a proof for any size reports that. See docs/how-to/lemma-files.md.
 
-A *step* is an action, a message handler or an `on restart` block. The *channel ghosts* record the
-order of messages. A lemma file uses them without declaring them, and channel_ghosts.py adds them.
+An `on restart` block can be extended in the same way. The *channel ghosts* record the order of
+messages. A lemma file uses them without declaring them, and channel_ghosts.py adds them.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """The table of the spec language's built-in operators.
 
-Each has one row, with its type rule, its meaning and the code that engines generate for it
-(table.py). TABLE has all rows by their internal name, and CALLS those that are called like
+Each has one `OperatorRow`, with its type rule, its meaning and the code that engines generate for
+it (table.py). TABLE has them all by their internal name, and CALLS those that are called like
 functions.
 """
 
