@@ -1,7 +1,6 @@
 """Decides whether a run of `drive` without a failure earns ACCEPT, and with which warnings.
 
-`drive` takes the steps of a spec in real code, through the user's *driver* class, and compares the
-two. An *output* is a step that the code takes by itself, and the *tour* tries every transition.
+An output is a step that the code takes by itself.
 
 A test also finds no failure if it tries or compares nothing. So there are two questions:
 

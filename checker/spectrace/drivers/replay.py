@@ -9,11 +9,10 @@ A path is `(first, [(number, key), ...])`. A *key* is the compact form of a stat
 stands for a *label*, a step without its states, such as `Take(w1)`. `spec.table.expand(key)` lists
 the `(number, key)` edges of a state. A label's *signature* is its kind of step, such as `Take`.
 
-The *driver* is the user's class that connects the test to the code; `methods` tells which role it
-gives to each signature. Only the *inputs* of a path can be played: the steps that the test takes.
-The code takes the others, its *outputs*, by itself, and may decide otherwise than the trace did. So
-`play_script` also says whether the code has arrived at the last state; if it has not, the replay
-does not show the trace's violation in the code.
+`methods` tells which role the driver gives to each signature. Only the *inputs* of a path can be
+played: the steps that the test takes. The code takes the others, its *outputs*, by itself, and may
+decide otherwise than the trace did. So `play_script` also says whether the code has arrived at the
+last state; if it has not, the replay does not show the trace's violation in the code.
 
 A *request* is a call by a client of the spec. Either it causes an action, and the test makes the
 request to take that action, or it is a *read*, which takes no step.

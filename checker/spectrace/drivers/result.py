@@ -1,11 +1,8 @@
 """What `spectrace.drive` returns, and how that is shown as text, as JSON and as a diagram.
 
-`drive` takes the steps of a spec in real code, through the user's *driver* class, and compares the
-two. A *behaviour* is one sequence of steps on fresh objects of the code, the *tour* is the phase
-that tries every transition, and an *output* is a step that the code takes by itself. All other
-steps are *the test's steps*, or inputs. A *refused* input is one that the spec disables, and that
-the code has to ignore. A failure is *shrunk* by looking for a shorter behaviour that fails too. Its
-report has the shortest trace, and a traceback without the frames of spectrace.
+An input is a step that the test makes the code take, and an output one that the code takes by
+itself. A refused input is one that the spec disables, and that the code has to ignore. The report
+of a failure has the shortest trace, and a traceback without the frames of spectrace.
 
 A *replay* takes the code along one given trace instead, such as a counterexample of the spec, to
 see whether the code has that bug too. runner.py and judging.py fill in the result.

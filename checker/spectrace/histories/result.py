@@ -15,7 +15,7 @@ of this file builds the `Witness`, which explains a rejection from what that sea
     configuration   a node of the search: a level, a state, and the operations that took effect
     order           a partial linearization: a list of `OrderLink`s, each with the `number` of
                     an operation and the `state` after it
-    row             an operation as a dict for the report (see `_row`)
+    row             a line of the report's table: an operation as a dict (see `_row`)
 
 `result.level` is the first level that no order can explain, and `result.ends` are the states that
 the search has reached there, each with its order. The witness has the operation that returns at

@@ -1,9 +1,8 @@
 """Records the calls of one schedule of a race test, and has them judged against the spec.
 
 A *scenario* says which calls each thread makes, and a *schedule* how the threads interleave. A
-`Run` plays one such pair on a new instance of the *driver*, the user's class that maps the spec's
-actions to the code. It is the part that does not depend on how the calls are made; threads.py and
-async_calls.py add that.
+`Run` plays one such pair on a new instance of the driver. It is the part that does not depend on
+how the calls are made; threads.py and async_calls.py add that.
 
 The time of a call is a pair of positions among the events of the schedule. If one call ends before
 another begins, the order that judge.py looks for must keep them so. A web request that is still

@@ -1,6 +1,6 @@
 """What `spectrace.drive` returns with `threads`, and how it shows a failing interleaving.
 
-A failure is a table with a *lane* (a column) for each thread, in which time runs downwards.
+A failure is a table with a column (`lane`) for each thread, in which time runs downwards.
 `describe_events` turns the events of the schedule into its entries, and `format_lanes` draws them.
 
 A schedule may have thousands of events, of which the reader needs those near a switch of threads.
@@ -8,9 +8,8 @@ So the events inside a library are *folded* into the line of the application tha
 further steps on one line are merged. Of a long *stretch*, in which one thread runs without a
 switch, the middle is left out.
 
-A *schedule* is one interleaving of the threads, and an `Event` (schedules.py) is something that a
-thread does in it. The *application* is the user's own code. Events differ in how they say where
-they happen:
+An `Event` (schedules.py) is something that a thread does in a schedule. The *application* is the
+user's own code. Events differ in how they say where they happen:
 
     a lock, a traced line    `place` is its file and line, which may be in a library
     a *statement*            an SQL statement or other I/O. It has no `place`; `text` is the SQL.

@@ -1,6 +1,6 @@
 """The main loop of `drive --threads`: plays saved failures, then random schedules, until one fails.
 
-The user's *driver* maps the actions of a spec to calls of the code under test. A *scenario* says
+ A *scenario* says
 which calls each thread makes, and a *schedule* how the threads interleave. Threads can *switch*
 only at certain *sites*: locks, database calls, and the lines of the modules in the driver's
 `switch_in` or else the accesses to memory that conflict.

@@ -1,11 +1,10 @@
 """Plays the schedules of a race test, and tells bugs from failures that have another cause.
 
 A race test calls the user's code from several threads, under a scheduler that lets one run at a
-time and skips sleeps by moving the clocks ahead. The user's *driver* class makes the call for each
-action of the spec. A *scenario* says which calls each thread makes: the first `prefix` calls one
-after another, and the rest concurrently. A *schedule* says how the threads interleave, by deciding
-each *choice* of the thread that runs next. A `Run` is the outcome of playing both. It has an
-`error`, or an `order` of the calls in which the spec explains them.
+time and skips sleeps by moving the clocks ahead. A *scenario* says which calls each thread makes:
+the first `prefix` calls one after another, and the rest concurrently. A *schedule* says how the
+threads interleave, by deciding each *choice* of the thread that runs next. A `Run` is the outcome
+of playing both. It has an `error`, or an `order` of the calls in which the spec explains them.
 
 The runner, the shrinker and the systematic search all play through one `Searcher`, which installs
 the patches and keeps what earlier runs have shown. A run that fails is not yet a bug of the code,

@@ -6,9 +6,9 @@ any step.
 
 Our search ends at the first violation, so `-continue` takes several. If the violation came early,
 another pass lists all violations among the first LISTED_STATES states. That pass uses machine code
-(violations.py) or the *reference* evaluator, the interpreter in Python. Then the violated property
-is dropped and the search is repeated, until none fails. Beyond the listed states, each property
-thus shows at most one violation, and a message says so.
+(violations.py) or the reference evaluator. Then the violated property is dropped and the search is
+repeated, until none fails. Beyond the listed states, each property thus shows at most one
+violation, and a message says so.
 """
 
 from __future__ import annotations

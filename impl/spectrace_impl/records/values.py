@@ -9,9 +9,9 @@ built once for each type. It also checks that the value belongs to the type.
     map                    an object whose keys are the texts of the map's keys
     sparse map             the same, with a default under "else" and only the keys that differ
 
-A *sort* is a type of opaque values, its *identities*, and may be of any size. An identity is
-written as a name such as "Server2", or as the client's data that it carries. A very long one has a
-short name such as "Value~3fa9…", which an earlier or the same line defines in its key `values`.
+A sort may be of any size. An identity is written as a name such as "Server2", or as the client's
+data that it carries. A very long one has a short name such as "Value~3fa9…", which an earlier or
+the same line defines in its key `values`.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Converts between the values of a spec and those of clients, which are JSON.
 
-The type in the spec says how: a record or a map is an object, and a set or a sequence is a list.
-A *sort* is a type of opaque values, its *identities*, which a client normally gives by name.
+The type in the spec says how: a record or a map is an object, and a set or a sequence is a list. A
+client normally gives an identity by its name.
 
 A sort *carries data* if the settings list it, as in `data = ["Value"]`. A client may then give any
 JSON value but null for it, such as `{"a": 1}`, and gets an equal one back. The spec sees only an

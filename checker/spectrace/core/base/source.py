@@ -2,8 +2,8 @@
 
 A `Span` does not name its file. A spec may import modules, whose declarations become part of it, so
 the file is encoded in the line number: line 12 of the second imported module has the number
-`2 * LINES_PER_MODULE + 12`. `Source.place` decodes that. A *lemma file*, `NAME.lemmas` beside a
-spec, has the extra invariants of its proof, and is numbered like a last imported module.
+`2 * LINES_PER_MODULE + 12`. `Source.place` decodes that. A lemma file is numbered like a last
+imported module.
 """
 
 from __future__ import annotations

@@ -10,7 +10,7 @@ machine's form and the *exported* one, which a `Trace` holds. Both take the *lev
 position in the trace from 1, so the current state has the level `len(self) + 1`.
 
 A *move* is an enabled step with its description. ITF is the JSON trace format of Apalache and
-Quint. An *identity* is a member of one of the spec's sorts, such as the node `RM1`.
+Quint.
 """
 
 from __future__ import annotations

@@ -5,8 +5,7 @@ deadlocks are marked, and so is a shortest path to one. In a large graph, states
 agree on all variables that the properties read.
 
 The same code serves both languages. The `Presenter` (presenter.py) turns states and steps into
-text, and its `machine` takes the steps. States outside the model's *bound*, its constraint on what
-is explored, are left out.
+text, and its `machine` takes the steps. States outside the model's bound are left out.
 """
 
 from __future__ import annotations

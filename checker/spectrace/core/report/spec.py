@@ -5,10 +5,7 @@ subclass supplies what depends on the language: traces, the explanation of a fai
 the result is the one that the instance declares under `expect`. The explanation is computed on
 demand and under a deadline, and a bug in it does not lose the verdict.
 
-An *instance* is a spec with values for its sizes and parameters. A *witness* is a trace that
-reaches a state in which a `reachable` property is true. A *lasso* is a trace that ends in a loop,
-the counterexample to a temporal property. The methods without a docstring mostly implement those of
-`SearchReport`, which describes them.
+The methods without a docstring mostly implement those of `SearchReport`, which describes them.
 """
 
 from __future__ import annotations

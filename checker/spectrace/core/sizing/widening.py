@@ -2,9 +2,9 @@
 
 The native engine packs states into a fixed number of bits, but a spec may leave sizes out, as in
 `log: seq[Entry]` or `count: int`. Each such size gets a guessed limit, its *capacity*. A value that
-does not fit ends the search with an overflow. That is no error of the spec, so the *model* (the
-typed spec) is *bound* again, which means that an *instance* with larger capacities is made from it
-(spec/instantiate/bind.py), and searched again. `explore_with_widening` is that loop.
+does not fit ends the search with an overflow. That is no error of the spec, so an instance with
+larger capacities is made from the model (spec/instantiate/bind.py), and searched again.
+`explore_with_widening` is that loop.
 
 Breadth-first search finds most overflows early, in small levels, where a restart is cheap. After a
 later overflow, the finished levels are carried over (engines/native/carry.py). The final capacities

@@ -11,7 +11,7 @@ thread-local variable points to. A thread inherits the scope of the code that ha
 everything else belongs to the thread in which it happens. `Background` has the scopes of one run.
 A thread that no run has started may still work for the code, so its exception fails every run.
 
-Two cases are less clear:
+Two situations are less clear:
 
 - The exception of a job stays in its future, where the code may read it in a later step, or the
   behaviour may end first. So it is a failure only if the code never reads one of its *kind*, which
@@ -22,9 +22,7 @@ Two cases are less clear:
 An error is *timely* if the same steps raise it at the same moment. For any other, shrinking has to
 wait for the background after each trial.
 
-A *driver* is the user's class that calls the code for each step of the spec, and a *run* is one
-test with it. A *job* is a function that an executor or a pool runs. *Shrinking* replays a failed
-behaviour with fewer steps, to find a short one.
+A job is a function that an executor or a pool runs.
 """
 
 from __future__ import annotations

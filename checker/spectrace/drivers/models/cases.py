@@ -1,13 +1,13 @@
-"""Sorts the steps of a spec into cases, which wrong code may treat differently.
+"""Sorts the steps of a spec into coverage classes (`cases`), which a bug may tell apart.
 
-When `drive` tests code with a large spec, it prefers the steps whose cases it has seldom met.
+When `drive` tests code with a large spec, it prefers the steps whose classes it has seldom met.
 Branch coverage is too coarse a guide. `if (t, i) >= (term, index)` has two branches, but code that
 gets this order wrong may fail only if `t > term` and `i < index`. Likewise, a forgotten assignment
 shows only if it would have changed the variable. Transitions, in turn, are too many to try.
 
-So the *case* of a step lists, along its way through the action, how the two sides of each
-comparison in a condition are related, and how each assigned value is related to the old one. Cases
-only steer the guided walks, and no verdict depends on them.
+So the class of a step lists, along its way through the action, how the two sides of each comparison
+in a condition are related, and how each assigned value is related to the old one. Classes only
+steer the guided walks, and no verdict depends on them.
 """
 
 from __future__ import annotations

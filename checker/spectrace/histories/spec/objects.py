@@ -16,9 +16,9 @@ It also helps the search where the state is one variable, as in a register (sing
 
 `Call` is a pair of an action and the values of its parameters by name, among which `result` is the
 logged reply. `action.origin` is the action's typed syntax tree. A *text* is a logged string that
-the spec treats as a sequence of written pieces, as in a register with `append`. A *sort* is a type
-of identities, whose members are collected from the log. The hooks without docstrings are described
-in ../objects/spec_calls.py.
+the spec treats as a sequence of written pieces, as in a register with `append`. The identities of a
+sort are collected from the log. The hooks without docstrings are described in
+../objects/spec_calls.py.
 """
 
 from __future__ import annotations

@@ -5,8 +5,9 @@ switches between the threads. It is judged by the user's invariant, or else by c
 and observed state with those of the *orders*, in which the calls are made one at a time.
 
 Most races need only one or two preemptions (switches away from a thread that could go on). So the
-schedules are played by *levels*, with one more preemption in each, and the rest of the budget goes
-to random ones. A pass can then state a bound: no schedule with at most so many preemptions fails.
+schedules are played by iterative preemption bounding, with one more preemption at each `level`, and
+the rest of the budget goes to random ones. A pass can then state a bound: no schedule with at most
+so many preemptions fails.
 
 That bound holds only if threads can switch at every *conflict*, where two of them touch the same
 thing and one writes it. Conflicts are found in schedules whose accesses are *recorded*, which is

@@ -2,14 +2,14 @@
 
 It implements `Presenter` (../presenter.py, which documents the methods), through which tools such
 as the explorer and the state graph work for both languages. It also explains why a step of a log is
-rejected. Most methods delegate to ../../report/tla/. The *configuration* is the `.cfg` file.
+rejected. Most methods delegate to ../../report/tla/.
 
 A state has three forms here:
 
     State      a dict from the names of the variables to TLA+ values, as `machine` takes it
-    row        the tuple of those values, for the evaluator. `machine.key(state)` makes it
+    row        the state vector, a tuple of those values, for the evaluator: `machine.key(state)`
     TlaState   an *exported* state: a dict of Python values, for users. These lose the
-               difference between a string and a model value, so it carries its row along
+               difference between a string and a model value, so it carries its vector along
 
 The `origin` of a step, property or expression is the evaluator's own object for it. A *level* is
 the position of a state in its trace, from 1. A spec can read it as `TLCGet("level")`, so the

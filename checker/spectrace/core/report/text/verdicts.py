@@ -9,13 +9,11 @@ the failure:
     holds: all 80 reachable states up to symmetry of RM, exhaustive
     violated: Safe (shortest counterexample: 3 steps)
 
-The lines below it give the conditions and the cost. A *bound* is the instance's state constraint, a
-*view* merges states as TLC's VIEW does, and a *witness* is a state that satisfies a `reachable`
-property.
+The lines below it give the conditions and the cost.
 
-An *instance* is a spec with sizes for its sorts and parameters. The verdict SPEC_FAULT is an
+ The verdict SPEC_FAULT is an
 evaluation error, such as an index out of range. It has nothing to do with the *faults* that an
-instance allows, such as crashes. *Reduction* (`--reduce`) merges states with equal futures.
+instance allows, such as crashes.
 """
 
 from __future__ import annotations

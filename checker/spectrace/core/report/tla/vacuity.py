@@ -1,7 +1,7 @@
 r"""Words the warnings about branches of `Next` and premises of properties that a search never used.
 
-A property holds *vacuously* if the case that it is about never occurs, as `P => Q` does when P is
-always false. After a TLA+ check has passed, tla/vacuity/ looks for such unused pieces of text.
+A property holds *vacuously* if the situation that it is about never occurs, as `P => Q` does when P
+is always false. After a TLA+ check has passed, tla/vacuity/ looks for such unused pieces of text.
 This module turns each into an *entry* of the result's `not_checked` (base/not_checked.py): a
 subject, a reason and a remedy, which the report prints and which makes `--strict` fail.
 

@@ -9,8 +9,7 @@ Each value is written in one form, but other tools use several. So reading depen
 type: a tuple may be a list, a record may be a map from strings, and an option may be a variant of
 any name.
 
-An *instance* is a spec with fixed sizes. An *identity* is a member of one of its sorts, such as a
-node, and is written as its name. A *sparse* map lists only the keys whose values differ from a
+An identity is written as its name. A *sparse* map lists only the keys whose values differ from a
 default, as `{"else": default, "keys": {"#map": [...]}}`. A *unit* is the empty content of a variant
 such as `None`.
 """
