@@ -9,6 +9,7 @@ import os
 import re
 import sys
 import tempfile
+import tomllib
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
@@ -17,11 +18,13 @@ import pytest
 from guards.campaign import CAUGHT, Campaign, Limits
 from guards.changes import find_new_mutants, list_old_tests
 from guards.conditions import install_switches
-from guards.rule import Mutant, is_exempt, read_exemptions
+from guards.rule import Mutant, is_exempt, is_in_share
 
 ROOT = Path(__file__).resolve().parent.parent
 PACKAGES = ["checker/spectrace", "impl/spectrace_impl"]
-EXEMPTIONS = ROOT / "tests" / "guards" / "exempt"
+EXEMPTIONS = ROOT / "tests" / "guards" / "exempt.toml"
+KILLERS = ROOT / "tests" / "guards" / "killers.txt"
+SHARE = 80  # CI tries one in so many mutants
 # Modules that need an optional package or another system, or that run when they are imported.
 NOT_PRELOADED = re.compile(r"/(kernels|distributed|editors|clients)/|__main__|windows")
 
@@ -30,6 +33,8 @@ def parse_arguments() -> tuple[argparse.Namespace, list[str]]:
     parser = argparse.ArgumentParser(description=__doc__, allow_abbrev=False)
     parser.add_argument("--only", default="", metavar="REGEX", help="mutants with such a name")
     parser.add_argument("--since", metavar="COMMIT", required=True, help="the last release")
+    parser.add_argument("--share", action="store_true", help="only the mutants that CI tries")
+    parser.add_argument("--store", action="store_true", help=f"add their tests to {KILLERS.name}")
     parser.add_argument("--again", action="store_true", help="the tests have changed")
     parser.add_argument("--output", type=Path, default=Path("findings/guards"), metavar="FOLDER")
     parser.add_argument("--each", type=float, default=10.0, metavar="SECONDS", help="for a mutant")
@@ -85,11 +90,13 @@ def run(arguments: argparse.Namespace, selection: list[str], scratch: Path) -> i
 
     # Kernels are compiled ahead of time, so a switch would not reach them.
     mutants = find_new_mutants(arguments.since, ROOT, [*PACKAGES, ":!*/kernels/*"])
+    if arguments.share:
+        mutants = [mutant for mutant in mutants if is_in_share(mutant, SHARE, arguments.since)]
     # All get a switch, so that the coverage also serves a later run with another `--only`.
     files = {ROOT / mutant.file: mutant.file for mutant in mutants}
     install_switches(files, {mutant.condition for mutant in mutants})
 
-    exemptions = read_exemptions(EXEMPTIONS)
+    exemptions = tomllib.loads(EXEMPTIONS.read_text("utf-8"))
     matching = [mutant for mutant in mutants if re.search(arguments.only, mutant.name)]
     chosen = [mutant for mutant in matching if not is_exempt(mutant, exemptions)]
     limits = Limits(arguments.each, arguments.cpu)
@@ -99,6 +106,9 @@ def run(arguments: argparse.Namespace, selection: list[str], scratch: Path) -> i
     options = ["-n0", "--tb=no", "-p", "no:cacheprovider", f"--basetemp={scratch / 'tmp'}"]
     status = pytest.main([*options, *selection], [campaign])
     print(*campaign.report(find_part), f"exempt: {len(matching) - len(chosen)}", sep="\n")
+    if arguments.store:
+        killers = {*KILLERS.read_text("utf-8").splitlines(), *campaign.list_killers()}
+        KILLERS.write_text("".join(f"{test}\n" for test in sorted(killers)), "utf-8")
     return status or any(campaign.find_state(x) not in CAUGHT for x in chosen)
 
 

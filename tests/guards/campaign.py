@@ -184,6 +184,11 @@ class Campaign:
             return "unreached"
         return "undecided" if self.reaching[mutant.key] - tried.keys() else "survived"
 
+    def list_killers(self) -> set[str]:
+        """For each mutant that is caught, the test that catches it."""
+        statuses = (x for mutant in self.mutants for x in self.tried[mutant.name].items())
+        return {test for test, status in statuses if status in ("failed", "stopped")}
+
     def report(self, find_part: Callable[[str], str]) -> list[str]:
         """A line for each mutant that is not caught, and a table of the numbers by part."""
         lines = []

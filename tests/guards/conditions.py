@@ -40,10 +40,19 @@ def list_functions(node: ast.AST, prefix: str = "") -> Iterator[tuple[str, Funct
             yield from list_functions(child, f"{prefix}{child.name}.")
 
 
-def list_tests(node: ast.AST) -> Iterator[ast.expr]:
-    """The outermost expressions of which only the truth matters."""
+def list_tests(node: ast.AST, returns_bool: bool = False) -> Iterator[ast.expr]:
+    """The outermost expressions of which only the truth matters.
+
+    returns_bool: the function around the node says so. In others, `a == b` may be a term of Z3.
+    """
+    if isinstance(node, Function):
+        returns_bool = node.returns is not None and ast.unparse(node.returns) == "bool"
     match node:
         case ast.If(test) | ast.IfExp(test):
+            tests = [test]
+        case ast.While(test) if not isinstance(test, ast.Constant):
+            tests = [test]
+        case ast.Return(ast.Compare() as test) if returns_bool:
             tests = [test]
         case ast.comprehension(ifs=tests):
             pass
@@ -55,7 +64,7 @@ def list_tests(node: ast.AST) -> Iterator[ast.expr]:
     operands = [x for test in tests for x in _with_operands(test) if not isinstance(x, ast.BoolOp)]
     others = [] if node in tests else [x for x in ast.iter_child_nodes(node) if x not in tests]
     for inner in [*(y for x in operands for y in ast.iter_child_nodes(x)), *others]:
-        yield from list_tests(inner)
+        yield from list_tests(inner, returns_bool)
 
 
 def _is_boolean(node: ast.expr) -> bool:

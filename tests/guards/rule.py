@@ -8,7 +8,7 @@ A test that notices the first also notices if the branch is never taken.
 from __future__ import annotations
 
 import ast
-import tomllib
+import hashlib
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -77,14 +77,13 @@ def _has_operands(condition: ast.expr) -> bool:
     return isinstance(condition, ast.BoolOp)
 
 
-def read_exemptions(folder: Path) -> Exemptions:
-    tables = [tomllib.loads(path.read_text(encoding="utf-8")) for path in folder.glob("*.toml")]
-    return {file: reasons for table in tables for file, reasons in table.items()}
-
-
 def is_exempt(mutant: Mutant, exemptions: Exemptions) -> bool:
-    """Is there a reason for its file, its function, its condition, or itself?"""
-    function = mutant.change.partition(": ")[0]
+    """Is there a reason for its condition, or for itself?"""
     condition = mutant.change.rpartition(" -> ")[0]
     reasons = exemptions.get(mutant.file, {})
-    return any(key in reasons for key in ("*", function, condition, mutant.change))
+    return condition in reasons or mutant.change in reasons
+
+
+def is_in_share(mutant: Mutant, count: int, seed: str) -> bool:
+    """Draws one in so many mutants. Each is drawn by its name, so other edits do not change that."""
+    return int.from_bytes(hashlib.sha256(f"{seed} {mutant.name}".encode()).digest()) % count == 0

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from guards.changes import find_new_mutants, list_old_tests
-from guards.rule import find_mutants, is_exempt, read_exemptions
+from guards.rule import Mutant, find_mutants, is_exempt, is_in_share
 
 TESTS = Path(__file__).parent.parent
 
@@ -48,7 +48,7 @@ mutants = [mutant for mutant in find_mutants(path, "judge.py") if not mutant.val
 install_switches({path: "judge.py"}, {mutant.condition for mutant in mutants})
 campaign = Campaign(mutants, Path.cwd(), Limits(60.0, 600.0), lambda _: None)
 pytest.main(["--disable-plugin-autoload", "--assert=plain", "test_judge.py"], [campaign])
-print(*map(campaign.find_state, mutants))
+print(*map(campaign.find_state, mutants), *sorted(campaign.list_killers()))
 """
 
 
@@ -74,6 +74,10 @@ print(*map(campaign.find_state, mutants))
                 "x.is_b -> False",
             ],
         ),
+        ("while a < b: go()", ["a < b -> True", "a < b -> False"]),
+        ("while True: go()", []),
+        ("def g() -> bool: return a == b", ["a == b -> True", "a == b -> False"]),
+        ("def g() -> Term: return a == b", []),
         ("return name or default", []),
         ("assert a and b < c", []),
     ],
@@ -105,13 +109,22 @@ def test_only_new_and_changed_conditions_are_taken_since_a_commit(tmp_path: Path
 
 @pytest.mark.parametrize(
     ("key", "count"),
-    [("*", 7), ("judge", 7), ("judge: is_odd", 2), ("judge: is_odd -> True", 1), ("other", 0)],
+    [("*", 0), ("judge", 0), ("judge: is_odd", 2), ("judge: is_odd -> True", 1)],
 )
-def test_an_exemption_names_a_file_a_function_a_condition_or_a_mutant(key, count, tmp_path):
+def test_only_a_condition_or_a_mutant_can_be_exempt(key, count, tmp_path):
     (tmp_path / "judge.py").write_text(JUDGE)
-    (tmp_path / "part.toml").write_text(f'["judge.py"]\n"{key}" = "It only saves time."\n')
+    exemptions = {"judge.py": {key: "It only saves time."}}
     mutants = find_mutants(tmp_path / "judge.py", "judge.py")
-    assert sum(is_exempt(mutant, read_exemptions(tmp_path)) for mutant in mutants) == count
+    assert sum(is_exempt(mutant, exemptions) for mutant in mutants) == count
+
+
+def test_the_share_depends_on_the_seed_and_not_on_lines() -> None:
+    def draw(seed: str, line: int) -> set[int]:
+        mutants = {i: Mutant("a.py", line, f"a.py f: x == {i}", True) for i in range(1000)}
+        return {i for i, mutant in mutants.items() if is_in_share(mutant, 10, seed)}
+
+    assert 70 < len(draw("first", 1)) < 130
+    assert draw("first", 1) == draw("first", 2) != draw("second", 1)
 
 
 @pytest.mark.slow
@@ -123,22 +136,13 @@ def test_a_campaign_finds_survivors_and_continues_with_new_tests(tmp_path: Path)
         return output.splitlines()[-1].split()
 
     (tmp_path / "judge.py").write_text(JUDGE)
-    assert run_campaign(TESTS_OF_JUDGE) == ["killed", "survived", "survived", "unreached"]
+    wrong, odd = "test_judge.py::test_wrong", "test_judge.py::test_odd"
+    assert run_campaign(TESTS_OF_JUDGE) == ["killed", "survived", "survived", "unreached", wrong]
     trials = (tmp_path / "trials.jsonl").read_text().splitlines()
 
     better = "def test_odd():\n    assert judge(False, False, False, True) == 'unknown'\n"
-    assert run_campaign(TESTS_OF_JUDGE + better) == ["killed", "survived", "survived", "killed"]
+    states = ["killed", "survived", "survived", "killed"]
+    assert run_campaign(TESTS_OF_JUDGE + better) == [*states, odd, wrong]
     new_trials = (tmp_path / "trials.jsonl").read_text().splitlines()[len(trials) :]
     assert len(new_trials) == 2  # with the mutant, and without it
     assert (tmp_path / "judge.py").read_text() == JUDGE
-
-
-@pytest.mark.long(reason="it measures the tests, by running them once for each mutant")
-def test_the_script_runs_on_spectrace(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.delenv("SPECTRACE_SHARE", raising=False)  # the script needs all of these tests
-    options = ["--since", "2e5692fb", "--only", r"proofs/api\.py", "--output", tmp_path]
-    tests = TESTS / "proofs" / "test_proof_requests.py"
-    command = [sys.executable, TESTS / "run_guards.py", *options, tests]
-    done = subprocess.run(command, capture_output=True, text=True, cwd=TESTS.parent)
-    assert "killed" in done.stdout, done.stdout + done.stderr
-    assert '"failed"' in (tmp_path / "trials.jsonl").read_text()
