@@ -13,12 +13,11 @@ messages, requests and timers that the spec disables, and that the code has to i
 A failure is saved and shrunk. Without one, a few behaviours are repeated while time passes, to
 *probe* the timers that no step has fired. Then `Judge` notes what the run has left untested.
 
- An *input* is a step
-that the test makes the code take, and a plan is an initial state, a seed and a list of inputs. An
-*output* is a step that the code takes by itself. A *situation* is the set of spec states in which
-the code may be between two steps. `graph` is the part of the spec's state graph that is known, and
-`graph.taken` counts the transitions that the code has taken. The code's threads and finalizers are
-its *background*; they can fail *late*, after their behaviour has ended.
+An *input* is a step that the test makes the code take, and a plan is an initial state, a seed and a
+list of inputs. An *output* is a step that the code takes by itself. A *situation* is the set of
+spec states in which the code may be between two steps. `graph` is the part of the spec's state
+graph that is known, and `graph.taken` counts the transitions that the code has taken. The code's
+threads and finalizers are its *background*; they can fail *late*, after their behaviour has ended.
 """
 
 from __future__ import annotations

@@ -65,7 +65,7 @@ def needs_cut(model: Model, decl: InstanceDecl) -> bool:
 
 
 def cut_loops(model: Model, decl: InstanceDecl, suspended: Container[str] = ()) -> Model:
-    """Returns the model with steps for the rounds of such loops. Raises NotEncodable.
+    """Returns the model with steps for the iterations of such loops. Raises NotEncodable.
 
     suspended: the lemmas to claim only in idle states.
     """
@@ -188,7 +188,7 @@ class _CutStep:
         return isinstance(s, ir.For) and any(s.name == x.name for x in self.loops)
 
     def touches(self, node: ir.Node) -> bool:
-        """May the value of a part of an expression differ between two rounds?"""
+        """May the value of a part of an expression differ between two iterations?"""
         if isinstance(node, ir.Sent):
             sent = {s.message for s in statements(self.action.body) if isinstance(s, ir.Send)}
             receive = self.action.receive
@@ -291,7 +291,7 @@ class _CutStep:
         return (*body, *after)
 
     def _cut(self, loop: ir.For, outer: Scope, rest: Block) -> Block:
-        """Adds the action for a round, and returns the pause before the first."""
+        """Adds the action for an iteration, and returns the pause before the first."""
         firsts, stop = self._start(loop)
         scope = outer | {key: ir.Local(x.type, key) for key, x in firsts.items()}
         each = ir.Local(types.children(loop.domain.type)[0], loop.name)
@@ -495,7 +495,7 @@ class _Lowering:
         return replace(action, receive=replace(action.receive, discard=discard))
 
     def _refuse_enabled(self) -> None:
-        """`enabled` is false between two rounds, and sees only the guards before the first."""
+        """`enabled` is false between two iterations, and sees only the guards before the first."""
         model = self.model
         bodies = [*model.actions, *(s for x in model.processes.values() for s in x.on_restart)]
         found = [x for x in walk_with_definitions(model, *bodies) if isinstance(x, ir.Enabled)]

@@ -57,14 +57,14 @@ def _describe_loops(real: Instance, lowered: Instance) -> list[str]:
 
 
 def _find_paused_lemma(report: SpecReport) -> ir.Node | None:
-    """Returns the lemma that a trace violates between two rounds, if it does."""
+    """Returns the lemma that a trace violates between two iterations, if it does."""
     model, trace = report.instance.model, report.result.trace
     lemmas = (x for x in model.properties if (x.kind, x.name) == ("lemma", report.result.property))
     return next(lemmas, None) if trace and has_paused(model, trace.states[-1]) else None
 
 
 def _is_false_loop_invariant(report: SpecReport) -> bool:
-    """Only a trace with rounds can show such a violation."""
+    """Only a trace with iterations can show such a violation."""
     lemma = _find_paused_lemma(report)
     return bool(lemma and names_frame(report.instance.model, lemma))
 

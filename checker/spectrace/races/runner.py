@@ -1,9 +1,8 @@
 """The main loop of `drive --threads`: plays saved failures, then random schedules, until one fails.
 
- A *scenario* says
-which calls each thread makes, and a *schedule* how the threads interleave. Threads can *switch*
-only at certain *sites*: locks, database calls, and the lines of the modules in the driver's
-`switch_in` or else the accesses to memory that conflict.
+A *scenario* says which calls each thread makes, and a *schedule* how the threads interleave.
+Threads can *switch* only at certain *sites*: locks, database calls, and the lines of the modules in
+the driver's `switch_in` or else the accesses to memory that conflict.
 
 Each scenario is drawn from the spec's state graph and played with a few random
 schedules (searching.py), each of which gives a `Run`. That ends in one of three ways:

@@ -50,7 +50,7 @@ Row = tuple[Value, ...]  # the values for the outer `forall` of a property
 
 
 class LivenessGoal:
-    """A compiled property. `opened` gives the rows with P and without Q. Raises DomainTooLarge."""
+    """A compiled property. `opened` has the valuations with P but not Q. Raises DomainTooLarge."""
 
     def __init__(self, instance: Instance, prop: Temporal, has_log: bool) -> None:
         self.name = prop.name

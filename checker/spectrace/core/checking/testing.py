@@ -231,7 +231,7 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     case.bound = checked.bound
     case.view = checked.view
     case.caveat = checked.caveat
-    # untested.py sees to the properties that are left to other instances.
+    # untested.py reports the properties that are left to other instances.
     left = [x for x in checked.not_checked if x.cause is Cause.OTHER_INSTANCE and not x.is_declared]
     case.not_checked = [x for x in checked.not_checked if not (x in left and x.is_excused)]
     if checked.has_failed:  # a counterexample needs no further actions or properties

@@ -5,11 +5,10 @@ built from these texts; layout and colours are decided elsewhere. Hidden variabl
 checker adds for the network and the faults, are not listed, except the sets of Byzantine processes.
 Messages appear where they are sent and received.
 
- A step's `binders` are the values of its
-parameters and choices, by names that the checker has made unique; `base_name` restores the user's.
-`chosen` has the same values by the user's names. Among them, `self` is the process that takes the
-step. A *kind* of process is a declaration such as `RM`. A `single` kind, such as `TM`, has one
-process and no identities, so its `ident` is None.
+A step's `binders` are the values of its parameters and choices, by names that the checker has made
+unique; `base_name` restores the user's. `chosen` has the same values by the user's names. Among
+them, `self` is the process that takes the step. A *kind* of process is a declaration such as `RM`.
+A `single` kind, such as `TM`, has one process and no identities, so its `ident` is None.
 """
 
 from __future__ import annotations

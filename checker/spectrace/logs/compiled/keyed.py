@@ -2,7 +2,7 @@
 
 Log validation checks the properties after each step, and this keeps the time for a log with
 thousands of orders or sessions linear in its length. As in properties.py, a clause is evaluated for
-each valuation (`row`) of its quantified variables. It held before the step, so it still holds
+each instantiation (`row`) of its quantified variables. It held before the step, so it still holds
 wherever none of the entries that it reads, such as `held[a]`, has changed.
 
 With several variables, as in `forall a, b: Order. held[a] and held[b] implies a == b`, a changed id
@@ -38,12 +38,13 @@ MAX_FILTERED = 100_000  # a filter lists its ids, which it cannot do for the dat
 
 
 class KeyedClause:
-    """A clause with too many rows to list."""
+    """A clause with too many instantiations to list."""
 
     def __init__(self, clause: PropertyClause, valuations: Valuations) -> None:
         self.clause = clause
         self.is_step = clause.property.kind == "step"
-        # This is the compiled body. It takes a state, the next state (for primes) and a row.
+        # This is the compiled body. It takes a state, the next state (for primes) and an
+        # instantiation.
         self._holds = valuations.function(clause.body)
         self._domains = {name: dict.fromkeys(values(t)) for name, t in clause.binders}
         # In `held[p][o]`, a process has a cell for each order, and o tells far more than p.
@@ -56,8 +57,9 @@ class KeyedClause:
             if inner and inner <= many and not (outer and outer <= many):
                 self._cells[var] = inner
                 self._nested.add(var)
-        # A step property also applies to the rows that a step leaves alone. These can be skipped
-        # as long as every row of every state so far would allow a step that does not change it.
+        # A step property also applies to the instantiations that a step leaves alone. These can be
+        # skipped as long as every instantiation of every state so far would allow a step that does
+        # not change it.
         self._allows_stuttering = True
         # binder → the filter for the first part of the premise that is only about it
         self._filters: dict[str, GuardFilter] = {}
@@ -68,14 +70,14 @@ class KeyedClause:
                     self._filters[name] = GuardFilter(name, self._domains[name], guard, valuations)
 
     def suspects(self, before: State | None, after: State) -> Iterator[Row]:
-        """Yields the rows that are false or have an evaluation error after a step.
+        """Yields the instantiations that are false or have an evaluation error after a step.
 
         `before` is None for an initial state.
         """
         if before is None and self.is_step:
             self._check_stuttering(self._rows(None, after), after)
             return
-        changed = None  # stands for all rows
+        changed = None  # stands for all instantiations
         if before is not None and self._allows_stuttering:
             changed = changed_ids(self._cells, before, after, self._nested)
             if changed == {}:
@@ -85,7 +87,7 @@ class KeyedClause:
     def suspects_among(
         self, changed: dict[str, set[Value]] | None, before: State | None, after: State
     ) -> Iterator[Row]:
-        """Yields the suspects among the rows with a changed id, or among all for None."""
+        """Yields the suspects among the instantiations with a changed id, or among all for None."""
         # A step property reads its unprimed variables before the step, and primed ones after it.
         state = before if self.is_step else after
         assert state is not None
@@ -102,15 +104,15 @@ class KeyedClause:
             return False
 
     def _check_stuttering(self, rows: Iterator[Row], state: State) -> None:
-        """Clears `_allows_stuttering` if a step that changes nothing would violate a row."""
+        """Clears `_allows_stuttering` if a stuttering step would violate an instantiation."""
         if not all(self._is_true(state, state, row) for row in rows):
             self._allows_stuttering = False
 
     def _rows(self, changed: dict[str, set[Value]] | None, state: State) -> Iterator[Row]:
-        """Yields the rows with a changed id; all rows if `changed` is None.
+        """Yields the instantiations with a changed id; all instantiations if `changed` is None.
 
-        Rows whose guard is false in `state` are left out. A row with several changed ids may come
-        more than once.
+        Instantiations whose guard is false in `state` are left out. An instantiation with several
+        changed ids may come more than once.
         """
         if changed is not None and len(self._domains) == 1:  # the usual case, which has no filter
             for name, ids in changed.items():
@@ -155,7 +157,7 @@ class GuardFilter:
             try:
                 passes = self._guard(state, state, {self._name: x})
             except EvaluationError:
-                # The row must be checked, so that the error is reported.
+                # The instantiation must be checked, so that the error is reported.
                 passes = True
             if passes:
                 self.passing[x] = None
@@ -283,7 +285,7 @@ def _leading_guards(body: ir.Expr) -> Iterator[ir.Expr]:
     """Yields the conjuncts of `guard` in `guard implies …`, up to and including one that may fail.
 
     To fail is to raise an evaluation error. If one of these conjuncts is false, the implication is
-    true and nothing before it has failed, so the row can be skipped.
+    true and nothing before it has failed, so the instantiation can be skipped.
     """
     match body:
         # The typed tree has `a implies b` as `b if a else true`.

@@ -1,23 +1,23 @@
 """Checks the safety properties of a spec after each step of a log, only where it has changed.
 
 Each property is split into *clauses*, its conjuncts (clauses.py, which also limits the cost of
-each). A clause has the form `forall p, q: Server. P`. It is evaluated for each valuation of `p` and
-`q` (a `row`). If `P` reads the entries `term[p]` and `term[q]`, and a step changes only `term[n1]`,
-then only the valuations with n1 are evaluated. The others held before the step, and still do. The
-same changes recur, so the clauses and valuations for a set of changes are cached. Clauses with too
-many valuations to list are left to keyed.py.
+each). A clause has the form `forall p, q: Server. P`. It is evaluated for each instantiation of `p`
+and `q` (a `row`). If `P` reads the entries `term[p]` and `term[q]`, and a step changes only
+`term[n1]`, then only the instantiations with n1 are evaluated. The others held before the step, and
+still do. The same changes recur, so the clauses and instantiations for a set of changes are cached
+as a plan. Clauses with too many instantiations to list are left to keyed.py.
 
-For a step property, a valuation that the last step has affected is checked once more, since its new
-values may not allow even a step that leaves them alone.
+For a step property, an instantiation that the last step has affected is checked once more, since
+its new values may not allow even a step that leaves them alone.
 
 A property whose evaluation fails does not hold, unless a value has only exceeded a capacity of the
 tool. Then the property is reported as not checked.
 
-Clauses are evaluated in two stages. The clause's `first_expr` is computed for each valuation. For a
-plain clause that is the body, which decides. For one that scans or compares long sequences, it is
-the *frame*: a tuple of the values on which the scan depends, or None if the clause's premise is
-false. `holds_given` compares these with the values cached for the valuation, and scans only what
-has changed.
+Clauses are evaluated in two stages. The clause's `first_expr` is computed for each instantiation.
+For a plain clause that is the body, which decides. For one that scans or compares long sequences,
+it is the *frame*: a tuple of the values on which the scan depends, or None if the clause's premise
+is false. `holds_given` compares these with the values cached for the instantiation, and scans only
+what has changed.
 """
 
 from __future__ import annotations
@@ -48,8 +48,8 @@ from spectrace.logs.compiled.valuations import Valuation, Valuations, is_overflo
 Rows = list[dict[str, Value]]
 # the variables that a step changed, each with its changed keys, or None if it is not a map
 Changed = tuple[tuple[str, tuple[Value, ...] | None], ...]
-# The clauses to check, each with its compiled `first_expr` and the rows to check. A `Valuation`
-# takes a state, the next state (for primed variables) or None, and a row.
+# The clauses to check, each with its compiled `first_expr` and the instantiations to check. A
+# `Valuation` takes a state, the next state (for primed variables) or None, and an instantiation.
 Plan = list[tuple[PropertyClause, Valuation, Rows]]
 MAX_PLANS = 1000  # cached plans
 
@@ -83,16 +83,16 @@ class PropertyChecker:
         self.clauses = [
             clause for prop in kept for clause in split_into_clauses(values.instance, prop)
         ]
-        # the variables whose changes select the rows to check
+        # the variables whose changes select the instantiations to check
         self.variables = sorted({var for c in self.clauses if c.rows for var in c.cells})
-        # The checkers of the clauses with too many rows, by `id(clause)`. Such a clause has no
-        # `rows`.
+        # The checkers of the clauses with too many instantiations, by `id(clause)`. Such a clause
+        # has no `rows`.
         self.keyed = {id(c): KeyedClause(c, values) for c in self.clauses if c.is_keyed()}
         self.lookups = {id(clause): find_lookups(clause) for clause in self.clauses}
         self.last: State | None = None  # the last state that was checked and found correct
         self.plans: dict[Changed | None, Plan] = {}
-        # For each clause of a step property, by `id(clause)`: the rows that the step to `last` has
-        # changed. The next step checks them again, even if it leaves them alone.
+        # For each clause of a step property, by `id(clause)`: the instantiations that the step to
+        # `last` has changed. The next step checks them again, even if it leaves them alone.
         self.pending: dict[int, Rows] = {}
         # properties that could not be evaluated in some state, as a capacity overflowed
         self.overflowed: dict[str, EvaluationError] = {}
@@ -101,8 +101,8 @@ class PropertyChecker:
 
     def breach(self, before: State | None, after: State) -> PropertyViolation | None:
         """Returns the first violation in a step, or None. `before` is None for an initial state."""
-        # The pending rows belong to the step that led to `last`. Without them, `_step_rows` takes
-        # all rows.
+        # The pending instantiations belong to the step that led to `last`. Without them,
+        # `_step_rows` takes all instantiations.
         if before is None or before is not self.last:
             self.pending.clear()
         self.last = None
@@ -143,12 +143,13 @@ class PropertyChecker:
         after: State,
         known: Iterator[dict[str, Value]] | None = None,
     ) -> PropertyViolation | None:
-        """Returns the first violation among the clauses and rows of a plan, or None.
+        """Returns the first violation among the clauses and instantiations of a plan, or None.
 
         There are three kinds of clause:
 
-        - A keyed one ignores the plan's rows, and finds its own `suspects`: the rows that are false
-          or have a fault. The caller may supply them as `known`.
+        - A keyed one ignores the plan's instantiations, and finds its own `suspects`: the
+          instantiations that are false or have an evaluation error. The caller may supply them as
+          `known`.
         - That of an invariant is checked in the state `after`.
         - That of a step property is checked on both states, and not at all in an initial state.
         """
@@ -218,7 +219,7 @@ class PropertyChecker:
     def _check_without_frame(
         self, clause: PropertyClause, row: dict[str, Value], value: Evaluate
     ) -> PropertyViolation | None:
-        """Evaluates a row directly, without the caches, to tell a violation from a fault."""
+        """Evaluates an instantiation without the caches, to tell a violation from an error."""
         try:
             return None if clause.holds_without_frame(row, value) else _make_violation(clause, row)
         except EvaluationError as fault:
@@ -228,15 +229,15 @@ class PropertyChecker:
     def is_spec_fault(self, prop: Property, fault: EvaluationError) -> bool:
         """Is this an error in the spec, and not an overflow of a capacity?
 
-        After one overflow, no fault of the property counts: the clause that could not be evaluated
-        may be the guard of later ones.
+        After one overflow, no evaluation error of the property counts: the clause that could not be
+        evaluated may be the guard of later ones.
         """
         if is_overflow(fault):
             self.overflowed.setdefault(prop.name, fault)
         return prop.name not in self.overflowed
 
     def _step_rows(self, clause: PropertyClause, rows: Rows) -> Rows:
-        """Returns the rows of a step property to check: those changed by this step or the last.
+        """Returns the instantiations of a step property that this step or the last has affected.
 
         In the latter, even a stuttering step may be a violation. `rows` are those changed by this
         step, and are stored in `pending` for the next.
@@ -244,15 +245,15 @@ class PropertyChecker:
         before = self.pending.get(id(clause), clause.rows)
         self.pending[id(clause)] = rows
         # The rest is the union of the two lists. It avoids merging if one is empty, or is the very
-        # object `clause.rows`, which has all rows.
+        # object `clause.rows`, which has all instantiations.
         if not before or before is rows or rows is clause.rows:
             return rows
         return before if not rows or before is clause.rows else _merge_rows([before, rows])
 
-    # ── which rows to check ──
+    # ── which instantiations to check ──
 
     def _make_plan(self, changed: Changed | None) -> Plan:
-        """Lists and caches the clauses and rows to check after some changes; all for None."""
+        """Lists and caches the clauses and instantiations that changes affect; all for None."""
         plan: Plan = []
         for clause in self.clauses:
             first_value = self.values.function(clause.first_expr())
@@ -267,7 +268,7 @@ class PropertyChecker:
         return plan
 
     def _rows(self, clause: PropertyClause, changed: dict[str, tuple[Value, ...] | None]) -> Rows:
-        """Returns the rows in which a clause reads a changed cell, or all if that is not known."""
+        """Returns the instantiations of a clause that read a changed cell; all if in doubt."""
         touched: dict[str, set[Value]] = {}
         for var in changed.keys() & clause.cells.keys():
             # These are the binders that index the variable, or None if it is also read in another

@@ -65,7 +65,7 @@ class Effort(NamedTuple):
     presence: int  # the cost of claiming that a message is in transit, if the spec never asks
 
 
-# A false clause needs ever more far-fetched ones, so the first run soon gives it up. It allows two
+# A false clause needs ever costlier ones, so the first run soon gives it up. It allows two
 # messages with four conditions, the second run seven conditions, and the last any clause.
 EFFORTS = (Effort(12, 80, 6, 8), Effort(18, 120, 12, 3), Effort(MAX_COST, 200, 40, 0))
 

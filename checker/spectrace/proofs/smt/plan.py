@@ -52,7 +52,8 @@ class Answered:
     query: Query
     status: str  # "proved" (unsatisfiable), "refuted" (satisfiable) or "unknown"
     seconds: float
-    # In a proof for any size, how each case was proved, by its number (unbounded/strategies.py).
+    # In a proof for any size, how each verification condition was proved, by its number
+    # (unbounded/strategies.py).
     strategies: tuple[tuple[int, Any], ...] = ()
 
 

@@ -83,7 +83,7 @@ class ExecutionPath:
 class RuleBuilder:
     """Runs statements over a symbolic state.
 
-    faults: collects the faults of all runs, with their conditions.
+    faults: collects the evaluation errors of all runs, with their conditions.
     start: an evaluator for the first state. Paths use it until they write, and so share its terms.
     """
 
@@ -275,7 +275,7 @@ def _has_single_path(body: tuple[ir.Stmt, ...]) -> bool:
 
 
 def build_rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[FaultRule]]:
-    """All rules of a program over a state, and all its faults."""
+    """All rules of a program over a state, and all its evaluation errors."""
     all_rules: list[Rule] = []
     faults: list[FaultRule] = []
     for i, action in enumerate(program.actions):

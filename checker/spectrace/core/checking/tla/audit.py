@@ -186,7 +186,7 @@ class TlaEngine:
             self._meter.spent += sum(map(_count_items, state.values())) // ITEMS_PER_UNIT
 
     def expand(self, row: Rows) -> Rows | None:
-        """Returns the successors of a row; None at a violation, a deadlock or an error."""
+        """Returns the successors of a state vector; None at a violation, a deadlock or an error."""
         with self._running_natively():
             rows = self._exploration.expand_row(row, self._context)
         words = self._context.words  # what the code has reported, at the offsets in `h`
@@ -194,7 +194,7 @@ class TlaEngine:
         return None if is_deadlock or words[h.VIOLATED] else rows
 
     def evaluate(self, rows: Rows, wanted: int) -> int:
-        """Returns the flag, 1, if it is `wanted` and some row fails an invariant; else 0."""
+        """Returns the flag, 1, if it is `wanted` and some state fails an invariant; else 0."""
         return wanted & (not all(map(self._satisfy_invariant, self._machine.restore_rows(rows))))
 
     def _satisfy_invariant(self, rows: Rows) -> bool:

@@ -29,7 +29,8 @@ from spectrace.core.spec.typed.types import card
 MAX_SHORTCUTS = 100_000  # the steps that `skip_detours` tries
 
 _lock = threading.Lock()
-# By thread, the bytes of a row, and where to note its draws. Other threads may run the same code.
+# By thread, the bytes of a state vector, and where to note its draws. Other threads may run the
+# same code.
 _recordings: dict[int, tuple[int, dict[bytes, list[list[int]]]]] = {}
 
 
@@ -52,7 +53,8 @@ class DrawnChoices:
         pairs = zip(self.instance.actions, program.actions, strict=True)
         self.choices = {id(action): find_huge_choices(lowered.body) for action, lowered in pairs}
         self.are_huge = any(self.choices.values())
-        # For the id of a walk's rows and for each row, the ranks of the values of each draw.
+        # For the id of a walk's state vectors and for each of them, the ranks of the values of
+        # each draw.
         self._walks: dict[int, dict[bytes, list[list[int]]]] = {}
 
     def count_given_up(self) -> int:

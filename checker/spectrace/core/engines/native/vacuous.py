@@ -185,7 +185,7 @@ def find_satisfied(
 ) -> set[Expr]:
     """The conditions that are true in some stored state.
 
-    layout: that of the stored rows. With a view it differs from the program's own.
+    layout: that of the stored state vectors. With a view it differs from the program's own.
     """
     from spectrace.core.engines.native.codegen.compile import compile_program
 

@@ -4,10 +4,9 @@
 checks of code step a model of either language. This adapter wraps the instance's actions and
 properties, keeps the originals as their `origin`, and turns evaluation errors into `ModelError`.
 
- A step's `choices` are the pairs of a name and a
-value for its parameters and its `choose` statements. The interface passes a `level`, the position
-of a state in its behaviour, and gives the bound the state `before`. Only TLA+ needs these, so they
-are ignored here.
+A step's `choices` are the pairs of a name and a value for its parameters and its `choose`
+statements. The interface passes a `level`, the position of a state in its behaviour, and gives the
+bound the state `before`. Only TLA+ needs these, so they are ignored here.
 """
 
 from __future__ import annotations

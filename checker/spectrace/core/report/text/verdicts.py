@@ -11,9 +11,8 @@ the failure:
 
 The lines below it give the conditions and the cost.
 
- The verdict SPEC_FAULT is an
-evaluation error, such as an index out of range. It has nothing to do with the *faults* that an
-instance allows, such as crashes.
+The verdict SPEC_FAULT is an evaluation error, such as an index out of range. It has nothing to do
+with the *faults* that an instance allows, such as crashes.
 """
 
 from __future__ import annotations

@@ -9,11 +9,10 @@ the exact interval of each number; constant parts are evaluated once. With `n = 
 another type, `fit(value, type, what)` converts the value. The conversion fails at run time if the
 value does not fit, and `what` names the target in that error.
 
- Where the spec leaves a size
-out, as in `seq[T]` or `int`, the model has an `OpenSize`. Binding makes it a `Capacity`: an int
-that is marked as a guess, and is raised when a search exceeds it (../typed/capacities.py).
-`has_capacities(t)` asks only for these guesses. No result may depend on one, so such a type is
-never enumerated.
+Where the spec leaves a size out, as in `seq[T]` or `int`, the model has an `OpenSize`. Binding
+makes it a `Capacity`: an int that is marked as a guess, and is raised when a search exceeds it
+(../typed/capacities.py). `has_capacities(t)` asks only for these guesses. No result may depend on
+one, so such a type is never enumerated.
 
 Binding must not lose an evaluation error. So where an operand is dropped, as the domain of a
 quantifier that is known to be empty, `keep_errors(result, operand)` still evaluates it.
@@ -248,7 +247,7 @@ class Binder:
                     return cond
                 t = join(then.type, orelse.type)
                 return ir.If(t, cond, fit(then, t), fit(orelse, t), span=e.span)
-            case OpenSize():  # the rounds of a `while`
+            case OpenSize():  # the iterations of a `while`
                 self.unfolding.depths[e.name] = get_capacity(self.model.capacities, e.name)
                 return number(int(self.unfolding.depths[e.name]))
             case ir.Param():

@@ -104,7 +104,7 @@ def count_listed(e: ir.Expr) -> int:
 
 
 def count_rounds(e: ir.Expr) -> int:
-    """Counts the rounds of the loops in an evaluation. One over a part of the state counts once."""
+    """Counts the iterations of an evaluation's loops. One over a part of the state counts once."""
     match e:
         case ir.Apply(op="member", args=(element, ir.Apply(op="all" | "range" | "span"))):
             return count_rounds(element)

@@ -1,7 +1,6 @@
 """Caches models and instances on disk, as building them takes longer than a small search.
 
- An entry is used
-only if building it again would give the same:
+An entry is used only if building it again would give the same:
 
 - Its key has the version of spectrace's code, and the text of the spec. Mostly that is the text
   without comments and blank lines, so the locations in an entry are moved when it is read

@@ -570,7 +570,7 @@ def _list_rounds(
 def split_first_round(
     loop: ir.Loop, env: Env, scope: EvaluationScope = EMPTY_SCOPE
 ) -> tuple[ir.Stmt, ...]:
-    """The next round, and then the loop over the other numbers; nothing if the loop is over."""
+    """The next iteration, and then the loop over the other numbers; nothing if the loop is over."""
     numbers = _list_numbers(loop.domain, env, scope)
     if not numbers or any(env[flag] for flag in loop.exits):
         return ()

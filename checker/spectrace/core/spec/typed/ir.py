@@ -221,7 +221,7 @@ class Reduce(Expr):
 
     @property
     def exits(self) -> list[int]:
-        """The components of the result that, once true, make each further round keep it."""
+        """The components of the result that, once true, make each further iteration keep it."""
 
         def is_so_far(e: Expr) -> bool:
             if isinstance(e, Fit):
@@ -436,7 +436,8 @@ class IfStmt(Stmt):
 class For(Stmt):
     """Base of loops, which run the body once for each element of `domain`.
 
-    A pass may match this class only if it is right whether or not the order of the rounds matters.
+    A pass may match this class only if it is right whether or not the order of the iterations
+    matters.
     """
 
     name: str

@@ -1,8 +1,8 @@
 """Builds the first-order formulas of a proof by induction for any size. induction.py solves them.
 
 A query (../plan.py) asks whether something can go wrong, as in "can this action make that lemma
-false?". It has one verification condition, a `Case`, for each path through the action's branches
-(steps.py). That is a list of formulas that should be unsatisfiable:
+false?". It has one verification condition (VC, the type `Case`) for each path through the action's
+branches (steps.py). That is a list of formulas that should be unsatisfiable:
 
     [the lemmas and invariants in an arbitrary state, *the conditions of the path, not the goal]
 
@@ -14,9 +14,8 @@ Maps are often encoded as relations (terms/state.py). Their *totality*, that eve
 puts an `exists` below a `forall`, on which the solver may not terminate. So `formulas` asserts it
 only for the constants of the path, and the full axioms are kept in `last_axioms`.
 
-Invariant: all axioms are true in every state at every size. So a query is proved if each of its
-conditions is unsatisfiable with any of them; a model may be infinite, or violate one that was left
-out.
+Invariant: all axioms are true in every state at every size. So a query is proved if each of its VCs
+is unsatisfiable with any of them; a model may be infinite, or violate one that was left out.
 """
 
 from __future__ import annotations
@@ -128,7 +127,7 @@ class Encoding:
         # evaluation error; invariants and lemmas have theirs in `good`. `unencoded` names the
         # expressions for which that condition cannot be encoded, and so is not proved.
         self.defined, self.unencoded = self._definedness_conditions()
-        self.start_faults: list[list[Formula]] = []  # the cases of the query START
+        self.start_faults: list[list[Formula]] = []  # the VCs of the query START
         self.initially = self._initially()
         self.hints = Hints(self.model)
         self.plan = ProofPlan(
@@ -345,7 +344,7 @@ class Encoding:
     # formulas of queries
 
     def cases(self, query: Query) -> Iterator[list[Formula]]:
-        """The cases of a query. It is proved if the formulas of each case are unsatisfiable."""
+        """The VCs of a query. It is proved if the formulas of each VC are unsatisfiable."""
         # Without `given`, all lemmas and invariants are assumed. In `target or ""` and `action or
         # 0`, the defaults are only for the type checker.
         hypothesis = [self.good[name] for name in query.given or self.good]
@@ -363,7 +362,7 @@ class Encoding:
             case p.PRESERVED | p.STEP:
                 step = self.steps[query.action or 0]
                 for path in self.paths[query.action or 0].completed:
-                    # A path needs no case for an invariant or lemma if it changes nothing that this
+                    # A path needs no VC for an invariant or lemma if it changes nothing that this
                     # reads.
                     if self.footprints.may_falsify(self._target(query), step, path):
                         goal = self.afterwards(query.target or "", path)
@@ -407,21 +406,21 @@ class Encoding:
         return keeps_order(self.model, self.decl)
 
     def formulas(self, case: list[Formula]) -> list[Any]:
-        """Returns the Z3 terms for a case: its formulas with Skolem constants, and the axioms.
+        """Returns the Z3 terms for a VC: its formulas with Skolem constants, and the axioms.
 
-        Maps are total only at the constants of the case.
+        Maps are total only at the constants of the VC.
         """
-        # A case of the query START is recognised by its last formula.
+        # A VC of the query START is recognised by its last formula.
         start = any(f is fault[-1] for f in case for fault in self.start_faults)
         asserted = [skolem(f.pos) for f in case]
-        # The last formula is the negated goal, if the case has one. Instances of its `forall x.
+        # The last formula is the negated goal, if the VC has one. Instances of its `forall x.
         # exists y` give each y a constant, at which maps are then total too. The slices allow for
-        # an empty case.
+        # an empty VC.
         asserted[-1:] = [instantiate_alternations(f, constants(asserted)) for f in asserted[-1:]]
         return [*asserted, *self._local_totality(asserted), *self.background(asserted, start)]
 
     def _local_totality(self, asserted: list[Any]) -> list[Any]:
-        """The axioms of totality in `last_axioms`, instantiated only at the constants of a case.
+        """The axioms of totality in `last_axioms`, instantiated only at the constants of a VC.
 
         A *lookup* is a map that is encoded as a relation, and `lookup.at(keys, x)` says that its
         value at `keys` is x. With a fresh constant x, that says that there is a value. The network

@@ -516,9 +516,9 @@ class Evaluator(UnboundedOperators):
         return rank(choose_element(self.theory, self._set_of(selected, env), e.kind, rank))
 
     def _unroll(self, e: ir.Reduce, env: Env) -> tuple[Value, list[tuple[Formula, Env]], Formula]:
-        """Returns the result of a fold, its rounds, and the condition that these are all.
+        """Returns the result of a fold, its iterations, and the condition that these are all.
 
-        A round is the condition that it takes place, and the names for the body.
+        An iteration is the condition that it takes place, and the names for the body.
         """
         theory = self.theory
         first, length = self._range(e.domain, env)
@@ -533,7 +533,7 @@ class Evaluator(UnboundedOperators):
         return total, rounds, theory.less(sequences.NUMBER, length, Numeral(count + 1))
 
     def _share(self, value: Value) -> Value:
-        """Caches the lookups of a collection, which would double with each round of a fold."""
+        """Caches the lookups of a collection, which would double with each iteration of a fold."""
 
         def cached(lookup: Callable[[Any], Value]) -> Callable[[Any], Value]:
             return cache(lambda x: self.once(lookup, [x], partial(lookup, x)))

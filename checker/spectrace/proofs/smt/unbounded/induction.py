@@ -1,22 +1,22 @@
 """Gets the solver to answer the queries of a proof by induction for any size.
 
-A query, such as "can this action break that lemma?", has a verification condition (`Case`) for each
-path through the action: a list of first-order formulas (encoding.py). Its status is "proved" if all
-are unsatisfiable, "refuted" if one has a model, and else "unknown". Its `target` is the name of the
-property. These kinds of query (../plan.py) get special treatment here:
+A query, such as "can this action break that lemma?", has a verification condition (VC, the type
+`Case`) for each path through the action: a list of first-order formulas (encoding.py). Its status
+is "proved" if all are unsatisfiable, "refuted" if one has a model, and else "unknown". Its `target`
+is the name of the property. These kinds of query (../plan.py) get special treatment here:
 
     PRESERVED   can an action make the target false? Most queries are of this kind
     START       can an initial value have an evaluation error?
     IMPLIED     can the target be false where the others hold? If not, it needs no more queries
     POSSIBLE    can an action be enabled? "refuted" means that it can. It only decides on a warning
 
-The logic is undecidable, and success often depends on leaving things out. So each condition gets
-several attempts, the cheapest first:
+The logic is undecidable, and success often depends on leaving things out. So each VC gets several
+attempts, the cheapest first:
 
 1. if the encoding has integers, E-matching (matching.py) on the lemmas that the *hints* name, which
    are comments such as `# A uses B, C` in the spec;
 2. a short call of the solver with *local totality*: maps, which are often encoded as relations, are
-   known to have a value only at the constants of the condition;
+   known to have a value only at the constants of the VC;
 3. the clauses of matching with the solver's own settings, which also finds instances in models;
    matching with other seeds for a hint, with the shorter lemmas, and deeper, if need be in a
    `second` encoding with integers; then an instance of small sizes, which may refute the query or
@@ -71,7 +71,7 @@ from spectrace.proofs.smt.unbounded.strategies import (
 from spectrace.proofs.smt.unbounded.terms.formula import FALSE, Formula, lift, list_disjuncts
 from spectrace.proofs.smt.unbounded.terms.shapes import NeedsIntegers, NotEncodable
 
-FIRST_TIMEOUT = 0.3  # seconds for the first attempt at a case
+FIRST_TIMEOUT = 0.3  # seconds for the first attempt at a VC
 QUICK_TIMEOUT = 0.1  # seconds for an attempt that may only save time
 REPLAY_TIMEOUT = 1.0  # seconds for a strategy of an earlier run, in the round of short tries
 OPTIONAL = (p.POSSIBLE, p.IMPLIED)  # a proof can do without their answers
@@ -87,7 +87,7 @@ Needed = tuple[str, ...] | None  # the lemmas that sufficed in the small instanc
 
 
 class Case(NamedTuple):
-    """One of the cases of a query."""
+    """One of the VCs of a query."""
 
     query: Query
     number: int  # negative in the second encoding
@@ -119,7 +119,7 @@ class Unbounded(Encoding):
         return bool(answer != z3.unsat)
 
     def ask(self, query: Query, timeout: float | None = None) -> Answered:
-        """Answers one query, within a few times `timeout` seconds for each of its cases."""
+        """Answers one query, within a few times `timeout` seconds for each of its VCs."""
         started = perf_counter()
         answer = self._answer(query, timeout, partial(self._try_thoroughly, timeout=timeout))
         if answer.status == "unknown" and query.kind in FOR_SECOND and self.second:
@@ -136,7 +136,7 @@ class Unbounded(Encoding):
             self.end = before
 
     def ask_quickly(self, query: Query) -> Answered:
-        """Answers a query with only the first two attempts at each case."""
+        """Answers a query with only the first two attempts at each VC."""
         second = self.second if self.needs_second(query) else None
         if second and (answer := second.ask_quickly(query)).status == "proved":
             return answer
@@ -145,7 +145,7 @@ class Unbounded(Encoding):
         )
 
     def ask_with_defaults(self, query: Query) -> Answered:
-        """Like `ask_quickly`, and gives the solver's own settings a try at each open case."""
+        """Like `ask_quickly`, and gives the solver's own settings a try at each open VC."""
         answer = self._answer(query, REPLAY_TIMEOUT, self._try_with_defaults)
         if answer.status == "unknown" and query.kind in FOR_SECOND and self.second:
             return self.second.ask_with_defaults(query)
@@ -186,13 +186,13 @@ class Unbounded(Encoding):
 
     @cached_property
     def _proven_attempts(self) -> dict[tuple[str, str | None], dict[Attempt, None]]:
-        """The costly attempts that have proved a case of each property, and so may prove more."""
+        """The costly attempts that have proved a VC of each property, and so may prove more."""
         return {}
 
     def _answer(
         self, query: Query, timeout: float | None, attempt: Callable[[Case], str]
     ) -> Answered:
-        """The answer is "proved", or else the status of the first case that is not proved.
+        """The answer is "proved", or else the status of the first VC that is not proved.
 
         timeout: for a strategy that has succeeded before.
         """
@@ -241,12 +241,12 @@ class Unbounded(Encoding):
     def _try_matching(self, case: Case, attempts: list[Attempt], timeout: float | None) -> bool:
         strategies = [Strategy.from_attempt(attempt) for attempt in attempts]
         cases = [case]
-        if any(x.fixes_size for x in self.model.assumes):  # few cases need the sizes
+        if any(x.fixes_size for x in self.model.assumes):  # few VCs need the sizes
             cases.insert(0, case._replace(tries_sizes=False))
         return any(self._run(x, y, timeout) == z3.unsat for x, y in product(cases, strategies))
 
     def _try_quickly(self, case: Case, timeout: float) -> str:
-        """Makes the first two attempts at a case. Returns "proved", "refuted" or "unknown"."""
+        """Makes the first two attempts at a VC. Returns "proved", "refuted" or "unknown"."""
         query = case.query
         limit = None if self.is_large else FIRST_TIMEOUT
         if self._try_matching(case, self.hints.first_attempts(query), limit):
@@ -278,7 +278,7 @@ class Unbounded(Encoding):
         return "proved" if self._try_matching(case, attempts, timeout) else status
 
     def _follows(self, case: list[Formula], needed: Needed, timeout: float) -> bool:
-        """Is the case unsatisfiable with only the needed lemmas? False if that leaves none out."""
+        """Is the VC unsatisfiable with only the needed lemmas? False if that leaves none out."""
         fewer = self._without_other_lemmas(case, needed)
         return fewer != case and bool(self._check(self.formulas(fewer), timeout, 0) == z3.unsat)
 
@@ -288,7 +288,7 @@ class Unbounded(Encoding):
         return self.numbers and bool(self.hints.by_target)
 
     def _try_thoroughly(self, case: Case, timeout: float | None) -> str:
-        """Makes all attempts at a case, and returns its status."""
+        """Makes all attempts at a VC, and returns its status."""
         query = case.query
         first_timeout = min(FIRST_TIMEOUT, timeout or FIRST_TIMEOUT)
         status = self._try_with_defaults(case, first_timeout)
@@ -359,12 +359,12 @@ class Unbounded(Encoding):
         seconds: float | None = None,
         tries_sizes: bool = True,
     ) -> bool:
-        """Does one of the attempts prove the case? Only integers call for matching."""
+        """Does one of the attempts prove the VC? Only integers call for matching."""
         is_matchable = self.numbers and query.kind != p.START
         return is_matchable and self._matcher.proves(case, attempts, self.end, seconds, tries_sizes)
 
     def _decide(self, case: Case, needed: Needed, timeout: float | None) -> str:
-        """Makes the costly attempts at one case, and returns its status.
+        """Makes the costly attempts at one VC, and returns its status.
 
         It tries the solver with only the needed lemmas, then grounding, and then the solver with
         all lemmas, in turn without and with the `last_axioms`.
@@ -404,13 +404,13 @@ class Unbounded(Encoding):
     def _is_proved_by_instances(
         self, case: list[Formula], needed: Needed, timeout: float | None
     ) -> bool:
-        """Does grounding prove the case? It uses only the needed lemmas, if they are known."""
+        """Does grounding prove the VC? It uses only the needed lemmas, if they are known."""
         asserted = [f.pos for f in self._without_other_lemmas(case, needed)]
         formulas = [*asserted, *self.background(asserted), *self.last_axioms]
         return grounding.is_unsatisfiable(formulas, 2 * (timeout or TIMEOUT), self.end)
 
     def _without_other_lemmas(self, case: list[Formula], needed: Needed) -> list[Formula]:
-        """The case without the lemmas and invariants that are known not to be needed."""
+        """The VC without the lemmas and invariants that are known not to be needed."""
         if needed is None:
             return case
         # Two properties may be one formula, and so may a contradictory one and a guard.
@@ -419,7 +419,7 @@ class Unbounded(Encoding):
         return [formula for formula in case if formula not in unneeded]
 
     def export_cases(self, query: Query) -> list[tuple[list[Any], str]]:
-        """Returns the cases of a query, from the second encoding if only that proves them."""
+        """Returns the VCs of a query, from the second encoding if only that proves them."""
         cases = list(self._export_cases(query))
         if any(status != "unsat" for _, status in cases) and self.needs_second(query):
             return self.second.export_cases(query) if self.second else cases
@@ -430,12 +430,12 @@ class Unbounded(Encoding):
         self.strategies.of(answer.query).update(answer.strategies)
 
     def _export_cases(self, query: Query) -> Iterator[tuple[list[Any], str]]:
-        """Yields Z3 terms for each case of a query, to be written out, with "unsat" or "unknown".
+        """Yields Z3 terms for each VC of a query, to be written out, with "unsat" or "unknown".
 
         The terms are those of the attempt that has succeeded, so they leave out the lemmas and
-        axioms that it did without. The cases that matching proves come first. For the others, it
+        axioms that it did without. The VCs that matching proves come first. For the others, it
         finds out which lemmas are needed, and tries these without the `last_axioms`, with them, and
-        by grounding. After the time limit, the remaining cases are still yielded, as "unknown".
+        by grounding. After the time limit, the remaining VCs are still yielded, as "unknown".
         """
         unmatched = []
         known = self.strategies.of(query)
@@ -499,7 +499,7 @@ class Unbounded(Encoding):
 
 
 def _split_goal(case: list[Formula]) -> list[list[Formula]]:
-    """Returns a case for each conjunct of the goal. Each brings fewer terms to match."""
+    """Returns a VC for each conjunct of the goal. Each brings fewer terms to match."""
     return [[*case[:-1], lift(part)] for goal in case[-1:] for part in list_disjuncts(goal.pos)]
 
 

@@ -5,9 +5,9 @@ ends on them. So the formulas are turned into clauses with triggers (solving/cla
 solver only matches these, to a limited depth. Its steps are limited instead of its time, so that
 the load of the machine does not matter. This never refutes a query.
 
-The unit of work is a `Case`, the verification condition of one path through an action, which ends
-with the negated goal. The *hypotheses* in it are the lemmas and invariants. An `Attempt` says which
-of them to use, and with how much effort (solving/hints.py). All paths share the axioms and
+The unit of work is a `Case`, the verification condition (VC) of one path through an action, which
+ends with the negated goal. The *hypotheses* in it are the lemmas and invariants. An `Attempt` says
+which of them to use, and with how much effort (solving/hints.py). All paths share the axioms and
 hypotheses, so these are translated only once.
 """
 
@@ -43,10 +43,10 @@ from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
 
 class CaseMatcher:
-    """Proves the cases of one encoding, and remembers how.
+    """Proves the VCs of one encoding, and remembers how.
 
     sizes: the equations that fix the sizes of one instance. The solver rewrites terms with them,
-        which then match other triggers. So a case is first tried without them, as for any size.
+        which then match other triggers. So a VC is first tried without them, as for any size.
     whole_messages: the axioms for an effort that `fills_wildcards`.
     """
 
@@ -71,7 +71,7 @@ class CaseMatcher:
         # The ids of the guards which say that there was no evaluation error so far.
         errors = [path.guards[-1].pos for path in failing if path.guards]
         self._checks = {error.arg(0).get_id() for error in errors if z3.is_not(error)}
-        # For each attempt that has failed: its case, and the time-out up to which it would again.
+        # For each attempt that has failed: its VC, and the time-out up to which it would again.
         self._failures: dict[object, tuple[list[Formula], float]] = {}
         self._saturated: set[object] = set()  # the attempts that have made all their instances
         self._proofs: dict[tuple[int, ...], tuple[list[Formula], list[Any]]] = {}
@@ -84,7 +84,7 @@ class CaseMatcher:
         seconds: float | None = None,
         tries_sizes: bool = True,
     ) -> bool:
-        """Does one of the attempts prove the case? Raises TimeLimitExceeded at `end`.
+        """Does one of the attempts prove the VC? Raises TimeLimitExceeded at `end`.
 
         seconds: limits each attempt, besides its steps.
         """
@@ -109,7 +109,7 @@ class CaseMatcher:
             solver.set("random_seed", attempt.seed)
             started = perf_counter()
             if check(solver, timeout, end=end, rlimit=attempt.effort.steps) == z3.unsat:
-                self._proofs[_key(case)] = case, problem  # the case keeps the ids in use
+                self._proofs[_key(case)] = case, problem  # the VC keeps the ids in use
                 return True
             has_all = len(formulas) == len(own) + len(self._sizes)
             if has_all and "incomplete" in solver.reason_unknown():
@@ -125,7 +125,7 @@ class CaseMatcher:
         return (_key(case), attempt._replace(seed=0)) not in self._saturated
 
     def proof_of(self, case: list[Formula]) -> list[Any]:
-        """The unsatisfiable formulas of a case that is proved."""
+        """The unsatisfiable formulas of a VC that is proved."""
         _, problem = self._proofs[_key(case)]
         return [formula for formula in problem if not z3.is_true(formula)]
 
@@ -135,7 +135,7 @@ class CaseMatcher:
         return [formula for formula in formulas if not z3.is_true(formula)]
 
     def _own_formulas(self, case: list[Formula]) -> list[Any]:
-        """Returns the formulas that are particular to a case, with their axioms.
+        """Returns the formulas that are particular to a VC, with their axioms.
 
         It leaves out the hypotheses, which an attempt selects. It also leaves out quantified
         conditions that there was no evaluation error so far, which rarely help.
@@ -161,11 +161,11 @@ def message_axioms(theory: Theory, net: Net) -> list[Any]:
 
 
 class _ClauseCache:
-    """Keeps the clauses of the axioms and hypotheses, which all cases of a proof share."""
+    """Keeps the clauses of the axioms and hypotheses, which all VCs of a proof share."""
 
     def __init__(self, axioms: list[Any], hypotheses: Mapping[str, Any]) -> None:
         # By the id of a formula: the formula, which keeps the id in use, and its translation. The
-        # shared axioms become true here, so that a case which has them too does not repeat them.
+        # shared axioms become true here, so that a VC which has them too does not repeat them.
         self._translated = {axiom.get_id(): (axiom, z3.BoolVal(True)) for axiom in axioms}
         self._axioms = [formula for axiom in axioms for formula in _translate_axiom(axiom)]
         self._axioms += field_links(list(hypotheses.values()))

@@ -38,7 +38,7 @@ from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
 Block = tuple[ir.Stmt, ...]
 Path = tuple[ir.Expr | str, ...]
-Appended = tuple[ir.Expr, ir.Expr]  # the condition under which a round appends, and its item
+Appended = tuple[ir.Expr, ir.Expr]  # the condition under which an iteration appends, and its item
 
 
 def has_order(loop: ir.For) -> bool:
@@ -117,7 +117,7 @@ def _get_item(s: ir.Assign) -> ir.Expr | None:
 
 
 def _append_all(model: Model, loop: ir.Loop, writes: list[ir.Assign]) -> ir.Stmt:
-    """Where the key of a map may differ between rounds, this loops over all keys."""
+    """Where the key of a map may differ between iterations, this loops over all keys."""
     first = writes[0]
     if any(len(s.path) != len(first.path) for s in writes):
         raise _refuse(loop, "appends to different parts of a variable")
@@ -182,7 +182,7 @@ def _find_in_statement(loop: ir.Loop, s: ir.Stmt, var: str, path: Path) -> Appen
                 where = ir.If(types.BOOL, s.cond, a[0] if a else FALSE, b[0] if b else FALSE)
                 return where, only[1]
         case ir.For() if inner := _find_appended(loop, s.body, var, path):
-            # Only the round whose element is the key appends there, as in a broadcast.
+            # Only the iteration whose element is the key appends there, as in a broadcast.
             writes = [x for x in statements(s.body) if isinstance(x, ir.Assign) and x.var == var]
             for written, key in zip(writes[0].path, path, strict=True):
                 name = without_fit(written) if isinstance(written, ir.Expr) else None

@@ -130,7 +130,7 @@ class SymbolicExecutor(SymbolicLoops):
     def _with_params(
         self, path: ActionPath, params: list[tuple[str, types.Type]]
     ) -> Iterator[ActionPath]:
-        """Binds the parameters to fresh constants: a path for each combination of alternatives."""
+        """Binds the parameters to fresh constants: a path for each combination of variants."""
         if not params:
             yield path
             return
@@ -205,7 +205,7 @@ class SymbolicExecutor(SymbolicLoops):
         """Returns the formula that a message with these fields is in the network.
 
         A field that is None may be anything. `self.net` takes the *tag* of each field's
-        alternative, such as "none", and the solver's terms for the scalars of which the fields
+        variant, such as "none", and the solver's terms for the scalars of which the fields
         consist.
         """
         tags: list[str] = []
@@ -215,7 +215,7 @@ class SymbolicExecutor(SymbolicLoops):
             if value is None:
                 tags.append(WILDCARD)
                 continue
-            # The value was built from one alternative, so only one form is possible.
+            # The value was built from one variant, so only one form is possible.
             form = next(f for f in self.theory.decompose(t, value) if not is_false(f.condition))
             conditions.append(form.condition)
             tags.append(form.tag)
@@ -338,7 +338,7 @@ class SymbolicExecutor(SymbolicLoops):
             yield from self.run(restart.body, path)
 
     def _reset(self, var: VarDecl, path: ActionPath) -> Iterator[ActionPath]:
-        """Resets a variable. If its initial value is chosen, each alternative gives a path."""
+        """Resets a variable. If its initial value is chosen, each variant gives a path."""
         here = self._here(path)
         if not var.choice:
             path = self._require(path, has_initial_value(here, var, path.env))

@@ -96,12 +96,13 @@ class ActionOptions:
 class ActionEmitter:
     """Emits the function of one action: `act(src, out, cap, count, event)`.
 
-    The function appends its successors to the `count` rows at `out`, and returns the new count.
-    Those beyond `cap` are counted, but all written to one spare row.
+    The function appends its successors to the `count` state vectors at `out`, and returns the new
+    count. Those beyond `cap` are counted, but all written to one spare state vector.
 
-    `gen` emits expressions, and `fn` single LLVM instructions. `state` says which bits of a row
-    hold each variable, and `sites` numbers the places at which an evaluation error can occur.
-    `fn.label` starts a block, into which the previous one falls unless it has ended with a jump.
+    `gen` emits expressions, and `fn` single LLVM instructions. `state` says which bits of a state
+    vector hold each variable, and `sites` numbers the places at which an evaluation error can
+    occur. `fn.label` starts a block, into which the previous one falls unless it has ended with a
+    jump.
 
     `gen.row` and `_writable` describe the point of the code that is being emitted, and not a run of
     it. So whatever emits several continuations of one point, as a branch or a loop does, must reset
@@ -180,8 +181,8 @@ class ActionEmitter:
                 case ir.LetStmt():
                     value = gen.value(s.value, env)
                     may_change = self._writable or assigned_variables(rest)
-                    # The value may point into a row that a later assignment changes, so it is
-                    # copied.
+                    # The value may point into a state vector that a later assignment changes, so it
+                    # is copied.
                     value = snapshot(gen, value) if may_change else load_if_small(gen, value)
                     env = {**env, s.name: value}
                 case ir.SetFlag():
@@ -352,7 +353,7 @@ class ActionEmitter:
         else:
             path = self._evaluate_path(s, env)
             value = gen.value(s.value, env)
-            # The value may point into the row that is about to be written.
+            # The value may point into the state vector that is about to be written.
             if self._writable or not layout(value.type).wide:
                 value = snapshot(gen, value)
             store(gen, self._locate_for_writing(s.var, path).location, value)
@@ -427,14 +428,15 @@ class ActionEmitter:
             fn.jump(done)
             fn.label(keep)
 
-        # `is_kept` is Python's True if every successor is kept, and otherwise an LLVM bit. A row
-        # that is not counted is overwritten by the next successor.
+        # `is_kept` is Python's True if every successor is kept, and otherwise an LLVM bit. A state
+        # vector that is not counted is overwritten by the next successor.
         new = fn.fresh("new")
         is_kept: Bit = True
         if self.options.walking or self.options.has_memo:  # self-loops are counted, but dropped
             fn.increment("%event", STEP_COUNT)
             is_kept = self._differs() if self.options.walking else self._differs_or_no_memo(new)
-        # A row of up to NARROW_WORDS words is counted without a branch, by adding `is_kept`.
+        # A state vector of up to NARROW_WORDS words is counted without a branch, by adding
+        # `is_kept`.
         if self.state.words > NARROW_WORDS and is_kept is not True:
             # With a branch, the next successor has no data dependency on this one.
             fn.branch(is_kept, new, done)

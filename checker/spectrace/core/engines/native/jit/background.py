@@ -234,7 +234,7 @@ class BackgroundOptimiser:
         if code := self._running.pop(module).close():
             loaded = store_module(self.code.modules[module], self._steps[module], code)
             self.code.install(module, loaded)
-        else:  # killed, perhaps for want of memory
+        else:  # killed, perhaps for lack of memory
             self._has_failed = True
 
     def _compile_in_place(self, module: int) -> None:

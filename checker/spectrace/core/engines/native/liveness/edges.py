@@ -65,7 +65,7 @@ def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple
     An action gets one copy, and one *kind* of label, for each of its fairness conditions. The label
     is a record of the values that tell the action's steps apart for fairness (`way`): its process,
     parameters and message. The record is empty if the condition is `joint`, that is, for all these
-    values together. An action without fairness stays as it is. A successor's row is then:
+    values together. An action without fairness stays as it is. A successor's state vector is then:
 
         the words of the state | one word for FAIR | the words of LABEL
 
@@ -224,8 +224,8 @@ class LivenessGraph:
     def make_graph(self, targets: Array, moves: Array) -> g.Graph:
         """Returns the graph for the kernels, with these targets in place of its own.
 
-        A *case* is a choice of values for the outer `forall` of a property. `moves[perm, case]` is
-        the case that it is renamed to along an edge with that permutation.
+        `case` numbers a valuation of a property's outer `forall`. `moves[perm, case]` is the one
+        that it is renamed to along an edge with that permutation.
         """
         return g.Graph(self.ends, targets, self.edge_perms, moves)
 

@@ -96,7 +96,7 @@ class Regions:
 
     Many endings have the same `stay`, in one formula and in those under one quantifier. So the
     latest results are kept. Nobody may change their arrays, or the dictionary of them, which
-    helpers (helpers.py) share.
+    workers (helpers.py) share.
     """
 
     def __init__(self, truths: Truths) -> None:

@@ -25,7 +25,7 @@ from spectrace.core.engines.native.liveness.helpers import delegate
 Array = NDArray[Any]
 
 MAX_NODES = 2**31 - 2  # they are numbered with 32 bits, and a negative one is outside the graph
-NO_MOVES = np.zeros((1, 1), np.int32)  # `moves` for a single case, which no edge changes
+NO_MOVES = np.zeros((1, 1), np.int32)  # `moves` for a single valuation, which no edge changes
 NO_PERMS = np.zeros(1, np.int32)  # not empty, so that the kernel `components` counts self-loops
 
 UNKNOWN = 0  # the entries of a cache of truth values
@@ -74,7 +74,7 @@ def evaluate_in_bulk(
 class Truths:
     """The values of propositions in a graph. Atoms are evaluated on demand, and remembered.
 
-    Helpers (helpers.py) may share it. The cache of an atom is used only under the atom's lock.
+    Workers (helpers.py) may share it. The cache of an atom is used only under the atom's lock.
     """
 
     def __init__(self, graph: StateGraph) -> None:

@@ -23,44 +23,44 @@ from spectrace.core.base.threads import start_thread, wait_for_item
 from spectrace.core.engines.native.searching.memory import is_paging
 
 SHARED_EDGES = 1 << 17  # a smaller graph is not worth several threads
-# A guess of the memory that a helper takes, for each node and each edge of the graph.
+# A guess of the memory that a worker takes, for each node and each edge of the graph.
 NODE_BYTES = 128
 EDGE_BYTES = 24
 
-# In a helper, `ask` has the function that sends a request and waits for its answer.
+# In a worker, `ask` has the function that sends a request and waits for its answer.
 _helper = threading.local()
 _DISMISSED = object()  # in place of an answer
 
 
 class _Dismissed(Exception):
-    """Ends a helper whose requests are no longer answered."""
+    """Ends a worker whose requests are no longer answered."""
 
 
 def delegate[**P, R](function: Callable[P, R], *args: P.args, **options: P.kwargs) -> R:
-    """Calls a function. In a helper, the thread that has started it makes the call."""
+    """Calls a function. In a worker, the thread that has started it makes the call."""
     call = partial(function, *args, **options)
     result: R = _helper.ask(call) if hasattr(_helper, "ask") else call()
     return result
 
 
 def count_helpers(threads: int, memory: int, nodes: int, edges: int) -> int:
-    """How many helpers should search a graph, if all but one may take `memory` bytes together."""
+    """How many workers should search a graph, if all but one may take `memory` bytes together."""
     if edges < SHARED_EDGES or is_paging():  # the arrays of other threads would not be paged
         return 1
     return min(threads, 1 + max(0, memory) // (1 + NODE_BYTES * nodes + EDGE_BYTES * edges))
 
 
 def work_ahead[T](work: Callable[[T], bool], items: Iterable[T], threads: int) -> None:
-    """Lets helpers work on the items in order, until `work` returns False for one, or raises.
+    """Lets workers work on the items in order, until `work` returns False for one, or raises.
 
     After False, the work on later items is given up. Nothing is done unless there are several
-    threads and items. Once all helpers have ended, it raises what a delegated call or `work` has
+    threads and items. Once all workers have ended, it raises what a delegated call or `work` has
     raised, unless `work` has only reached a limit.
     """
     if threads < 2 or len(pending := deque(enumerate(items))) < 2:
         return
     stops: list[int] = []  # the numbers of the items for which `work` has returned False
-    requests: SimpleQueue[Callable[[], None] | None] = SimpleQueue()  # None: a helper has ended
+    requests: SimpleQueue[Callable[[], None] | None] = SimpleQueue()  # None: a worker has ended
     mailboxes: list[SimpleQueue[Any]] = [SimpleQueue() for _ in range(min(threads, len(pending)))]
 
     def run(mailbox: SimpleQueue[Any]) -> None:

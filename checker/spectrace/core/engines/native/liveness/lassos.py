@@ -54,7 +54,7 @@ NODE_BYTES = 40  # approximate memory per node
 class LassoFinder:
     """Finds fair lassos in a `LivenessGraph` (edges.py), for one set of marks at a time.
 
-    Helpers (helpers.py) may share it.
+    Workers (helpers.py) may share it.
     """
 
     def __init__(self, edges: LivenessGraph) -> None:

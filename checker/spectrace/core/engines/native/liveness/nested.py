@@ -34,7 +34,7 @@ from spectrace.core.spec.semantics.lasso import CycleSearch, Lasso, keep_shorter
 
 
 class NestedSearch:
-    """Checks a nested formula for one group of cases, which the symmetry renames to each other.
+    """Checks a nested formula for one group of valuations, which symmetry maps to each other.
 
     moves: moves[perm, case] is the case after an edge with that permutation.
     truth: gives the values of an *atom*, a condition on states in the formula, in all nodes.

@@ -162,12 +162,12 @@ class LivenessChecker:
         """Compiles the conditions of all properties to functions that return them as bits.
 
         A condition reads a bound name like a variable, from an extra slot after the state. So one
-        function serves all cases. The name `n` of a property `Done` becomes the variable "n of
+        function serves all valuations. The name `n` of a property `Done` becomes the variable "n of
         Done". Condition number k is bit `k % MAX_PREDICATES` of the function
         `truths{k // MAX_PREDICATES}`.
 
-        Returns the layout of a row with the extra slots, and the address of each function by its
-        name.
+        Returns the layout of a state vector with the extra slots, and the address of each function
+        by its name.
         """
         base = state_layout(self.exploration.program.vars)
         lowering = Lowering(self.instance)
@@ -198,12 +198,12 @@ class LivenessChecker:
         """Returns an array `[state, case]` with two conditions of a property as bits 0 and 1.
 
         They are the entries `index` and `index + 1` of `_list_conditions`. `index` must be even, so
-        that one function has both. `envs` has the values of the bound names in each case.
+        that one function has both. `envs` has the values of the bound names in each valuation.
         """
         row_layout, functions = self._truths
         names = [name for name, _ in (*prop.binders, *_inner_binders(prop))]
         slots = [row_layout.slots[f"{name} of {prop.name}"].word for name in names]
-        # `values[case]` is the end of a row, from this property's first extra slot on.
+        # `values[case]` is the end of a state vector, from this property's first extra slot on.
         first_word = slots[0] if slots else row_layout.words
         values = np.zeros((len(envs), row_layout.words - first_word), np.uint64)
         for case, env in enumerate(envs):
@@ -215,7 +215,7 @@ class LivenessChecker:
         word, bit = divmod(self._first_bits[prop.name] + index, MAX_PREDICATES)
         part = self.edges.partition
 
-        # The kernel copies each state into `row`, and writes each case behind it in turn. It
+        # The kernel copies each state into `row`, and writes each valuation behind it in turn. It
         # returns the number of states that it has done, which is too small after a halt.
         def evaluate(_thread: int, states: range) -> int:
             row = allocate_private(row_layout.words)
@@ -257,24 +257,25 @@ class LivenessChecker:
     # ── liveness ──
 
     def cases(self, prop: Temporal) -> Iterator[tuple[list[Env], Array]]:
-        """Yields the groups of cases that are checked together, each with its table `moves`.
+        """Yields the groups of valuations that are checked together, each with its table `moves`.
 
-        An *orbit* is a set of cases that renamings turn into each other, such as n = n1 and n = n2.
-        If the search used symmetry, a group is a whole orbit, and `moves` has positions in the
-        group. If not, a group is one case that stands for its orbit, and no edge changes it.
+        An *orbit* is a set of valuations that renamings turn into each other, such as n = n1 and n
+        = n2. If the search used symmetry, a group is a whole orbit, and `moves` has positions in
+        the group. If not, a group is one valuation that stands for its orbit, and no edge changes
+        it.
         """
         if not self.exploration.symmetry:
-            # symmetric cases have the same verdict
+            # symmetric valuations have the same verdict
             cases = quantifier_cases(prop)
             for env in skip_symmetric(self.instance, cases, key=lambda env: tuple(env.values())):
                 yield [env], NO_MOVES
             return
         envs = {tuple(env.values()): env for env in quantifier_cases(prop)}
         if len(self.edges.elements) > MAX_ELEMENTS and len(envs) > MAX_LABELS:
-            raise TooManyPermutations  # each case would be renamed by each swap
+            raise TooManyPermutations  # each valuation would be renamed by each swap
         # `neighbours` are the swaps of two adjacent identities. `numbers[n][i]` is the index in
-        # `valuations` of case n after swap i. `exchanged` is the same with positions in the orbit,
-        # and `rename_all` fills `moves` by composing each permutation from such swaps.
+        # `valuations` of valuation n after swap i. `exchanged` is the same with positions in the
+        # orbit, and `rename_all` fills `moves` by composing each permutation from such swaps.
         valuations, numbers = close_under_renamings(envs, self.edges.neighbours)
         for orbit in find_orbits(numbers):
             moves = np.zeros((len(self.edges.permutations), len(orbit)), np.int32)
@@ -284,7 +285,7 @@ class LivenessChecker:
             yield [envs[valuations[n]] for n in orbit], moves
 
     def _find_lasso(self, prop: Temporal) -> Trace | None:
-        """Returns a short counterexample to a liveness property in any of its cases, or None."""
+        """Returns a short counterexample to a liveness property for any valuation, or None."""
         found = self._found_ahead
         lassos = (
             found.pop((prop.name, n)) if (prop.name, n) in found else self._search(prop, *group)
@@ -318,7 +319,7 @@ class LivenessChecker:
 
     @cached_property
     def _found_ahead(self) -> dict[tuple[str, int], Found]:
-        """What helpers (helpers.py) have found, by the property's name and the group of cases."""
+        """What workers (helpers.py) have found, by property name and group of valuations."""
         found: dict[tuple[str, int], Found] = {}
 
         def has_no_lasso(task: tuple[Temporal, int, tuple[list[Env], Array]]) -> bool:
@@ -326,7 +327,7 @@ class LivenessChecker:
             found[prop.name, n] = self._search(prop, *group)
             return found[prop.name, n] is None
 
-        edges = self.lassos.edges  # both are created now, and not by racing helpers
+        edges = self.lassos.edges  # both are created now, and not by racing workers
         part = edges.partition
         room = (part.memory - part.used_bytes - edges.size) // 2
         count = partial(count_helpers, part.pool.threads, room, edges=len(edges.targets))
@@ -345,7 +346,7 @@ class LivenessChecker:
         return search(prop, envs, moves)
 
     def _search_simple(self, prop: Temporal, envs: list[Env], moves: Array) -> Found:
-        """Searches one group of cases by their marks. Returns a lasso with the `GraphWalk` that
+        """Searches a group of valuations by its marks. Returns a lasso with the `GraphWalk` that
         turns it into a trace, or None."""
         marks = delegate(self.marks, prop, envs).reshape(-1)
         early = SHAPES[prop.kind].may_begin_in_cycle
@@ -355,8 +356,8 @@ class LivenessChecker:
         """Does the same as `_search_simple` for a nested formula, with an automaton (a tableau).
 
         Expanding the inner quantifiers leaves a formula over *atoms*. `case.atoms[i]` is the
-        condition of atom i, with the values of the names that are bound around it. All cases share
-        the formula of the first, and differ only in these values.
+        condition of atom i, with the values of the names that are bound around it. All valuations
+        share the formula of the first, and differ only in these values.
         """
         cases = [delegate(ExpandedProperty, prop, env) for env in envs]
         if self.exploration.symmetry and not _agree_on_inner_values(prop, cases):
@@ -385,7 +386,7 @@ class LivenessChecker:
     def _find_unrecoverable(self, prop: Temporal) -> Trace | None:
         """A shortest trace to a state from which the property's condition is unreachable."""
         edges = self._fault_free_edges
-        # The property has no `forall`, so there is one case, which binds no name.
+        # The property has no `forall`, so there is one valuation, which binds no name.
         marks = self.marks(prop, [{}]).reshape(-1)
         # A step with the target -1 leaves the graph. The way to the condition may lead through it,
         # so its source counts as a goal. The edges of state n begin at `ends[n]`.
@@ -424,7 +425,7 @@ def _inner_binders(prop: Temporal) -> list[tuple[str, ir.Expr]]:
 
 
 def _agree_on_inner_values(prop: Temporal, cases: list[ExpandedProperty]) -> bool:
-    """Do the inner quantifiers have the same values in all cases, and none with an identity?"""
+    """Do the inner quantifiers range over the same values in all valuations, and no identity?"""
     names = [name for name, _ in _inner_binders(prop)]
     values = {
         tuple(tuple(env.get(name) for name in names) for _, env in case.atoms) for case in cases

@@ -30,10 +30,10 @@ from spectrace.core.system.memory import UNLIMITED, address_space_left
 
 PACKING_KERNELS = get_kernels("search/packing")
 
-MIN_WORDS = NARROW_WORDS + 1  # narrower rows are a small part of the memory beside the table
+MIN_WORDS = NARROW_WORDS + 1  # narrower states are a small part of the memory beside the table
 MAX_RATIO = 32  # of the compression; the address space is reserved for it
 MAX_RESERVED = 1 << 42
-BLOCK_BITS = 11  # log2 of the rows in a block; fewer if they would exceed BLOCK_BYTES
+BLOCK_BITS = 11  # log2 of the state vectors in a block; fewer if they would exceed BLOCK_BYTES
 BLOCK_BYTES = 1 << 19
 REGION_BYTES = 1 << 28  # of address space for blocks
 RESTORED_ROWS = 1 << 16
@@ -41,14 +41,14 @@ READ_BYTES = 1 << 19  # that are decompressed at once
 
 
 class Arena(Region):
-    """Up to `max_rows` rows within `memory` bytes. The first `compressed` of them are in blocks."""
+    """Up to `max_rows` states within `memory` bytes. The first `compressed` are in blocks."""
 
     def __init__(self, words: int, max_rows: int, memory: int) -> None:
         is_wide = words >= MIN_WORDS and address_space_left() == UNLIMITED
         reserve = max(memory, min(MAX_RATIO * memory, MAX_RESERVED)) if is_wide else memory
         super().__init__(min(reserve, 8 * words * max_rows), scattered=True)
         self.words = words
-        # Only a region that never moves can give the pages of compressed rows back.
+        # Only a region that never moves can give the pages of compressed state vectors back.
         self.is_compressible = is_wide and self.fixed
         self.compressed = 0
         self.saved_bytes = 0  # by the compression
@@ -61,12 +61,13 @@ class Arena(Region):
         self._scratch: list[b.Scratch] = []  # for each thread
 
     def compress(self, end: int, pool: Pool) -> None:
-        """Compresses the whole blocks before a row."""
+        """Compresses the whole blocks before a state vector."""
         bits = self._block_bits
         numbers = range(self.compressed >> bits, end >> bits)
         if not numbers:
             return
-        # The most that a block needs apart from its rows: every word may be new to its dictionary.
+        # The most that a block needs apart from its state vectors: every word may be new to its
+        # dictionary.
         head_words = b.COLUMNS + self.words + (self.words << bits)
         self._reserve_blocks(numbers.stop, len(numbers) * 16 * head_words)
         shares = pool.split(numbers)
@@ -94,7 +95,7 @@ class Arena(Region):
         )
 
     def decompress(self, pool: Pool) -> None:
-        """Writes all rows to their addresses again, and frees the blocks."""
+        """Writes all state vectors to their addresses again, and frees the blocks."""
         states = range(self.compressed)
         pieces = [states[first : first + RESTORED_ROWS] for first in states[::RESTORED_ROWS]]
         pool.map(self.restore, pieces)
@@ -114,12 +115,12 @@ class Arena(Region):
         self.window = range(0)
 
     def restore(self, states: range) -> None:
-        """Writes compressed rows to their addresses again."""
+        """Writes compressed state vectors to their addresses again."""
         rows = self._view_rows()[states.start : states.stop]
         self.gather(np.arange(states.start, states.stop), rows)
 
     def gather(self, states: NDArray[np.integer], out: NDArray[np.uint64]) -> NDArray[np.uint64]:
-        """Copies the rows of any states to the start of `out`, and returns that part."""
+        """Copies the vectors of any states to the start of `out`, and returns that part."""
         store = address_of(self.directory), self.address, self.compressed
         PACKING_KERNELS.unpack(*store, np.ascontiguousarray(states, np.int64), out)
         return out[: len(states)]
@@ -139,14 +140,14 @@ class Arena(Region):
             self.directory[b.TOP] = self._blocks[-1].address
 
     def read(self, states: range) -> NDArray[np.uint64]:
-        """Returns the rows of these states, as a view unless some are compressed."""
+        """Returns the vectors of these states, as a view unless some are compressed."""
         if states.start >= self.compressed:
             return self._view_rows()[states.start : states.stop : states.step]
         out = np.empty((len(states), self.words), np.uint64)
         return self.gather(np.arange(states.start, states.stop, states.step), out)
 
     def read_pieces(self, states: range, size: int = 0) -> Iterator[NDArray[np.uint64]]:
-        """Yields the rows of some states, compressed ones in pieces of about `size` bytes."""
+        """Yields the vectors of some states, compressed ones in pieces of about `size` bytes."""
         step = max(1, (size or READ_BYTES) // (8 * self.words))
         while len(states) > step and states.start < self.compressed:
             yield self.read(states[:step])

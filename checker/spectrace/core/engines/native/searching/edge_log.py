@@ -26,7 +26,7 @@ SHARED_STATES = 1 << 11  # fewer are not worth waking a thread
 
 
 class EdgeLog:
-    """The edges that the kernels find in a partition whose rows are not merged."""
+    """The edges that the kernels find in a partition whose state vectors are not merged."""
 
     def __init__(self, partition: Partition, threads: int, permuted_words: int = 0) -> None:
         self.states = 0

@@ -134,7 +134,7 @@ class MemoryLevels(Search):
         return self._load(pieces, saved) or self._resume(saved)
 
     def _load(self, pieces: Iterable[tuple[Rows, Ids]], saved: SavedLevels) -> StopCause | None:
-        """Stores the rows and parents of these levels. Returns what stopped that."""
+        """Stores the state vectors and parents of these levels. Returns what stopped that."""
         raise NotImplementedError
 
     def _resume(self, saved: SavedLevels) -> StopCause | None:
@@ -146,7 +146,7 @@ class MemoryLevels(Search):
         self._findings.restore(saved.witnesses)
         self._continue_counting(saved)
         # The fields for the kernels: the predicates to look for, and the level with its range of
-        # rows.
+        # state vectors.
         part.put(
             WANT=self._findings.want,
             SOURCE=first,

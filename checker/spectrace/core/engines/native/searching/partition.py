@@ -37,7 +37,7 @@ TABLE_KERNELS = get_kernels("table")
 FORGET_KERNELS = get_kernels("search/forget")
 
 MAX_LOAD = 5 / 8  # load factor at which the hash table is doubled
-MAX_COMPRESSED_LOAD = 13 / 16  # the same beside compressed rows, which are smaller than the table
+MAX_COMPRESSED_LOAD = 13 / 16  # the same beside compressed states, which are smaller than the table
 MAX_LAST_LOAD = 7 / 8  # maximum load factor if there is no memory for a larger table
 MAX_ROUND_LOAD = 29 / 32  # until the end of a round of several threads
 # log2 of the number of groups in the table
@@ -45,19 +45,19 @@ FIRST_BITS = 13
 MAX_BITS = 29
 SHARED_GROUPS = 1 << 13  # the least groups of the table that a thread gets when it is doubled
 HELD_ENTRIES = 1 << 10  # entries set aside while the table is doubled; usually enough
-WINDOW_BYTES = 1 << 21  # of compressed rows that are restored at once, to be expanded
+WINDOW_BYTES = 1 << 21  # of compressed state vectors that are restored at once, to be expanded
 MAX_IDS = k.NO_PARENT - 1
 NO_LIMIT = (1 << 62) - 1
 
 
 class Partition(Worker):
-    """Rows, their parents and their hash table, with the worker that fills them.
+    """State vectors, their parents and their hash table, with the worker that fills them.
 
-    pool: the threads that help to double the table and to compress rows.
+    pool: the threads that help to double the table and to compress state vectors.
 
-    Of the kernels' fields, `count` is the number of rows, and the rows from `source` to `end` are
-    those of the level that are still to be expanded. `capacity` rows fit without growing, and
-    `quota` is the limit on states. A batch of successors has at most `batch + cap` rows.
+    Of the kernels' fields, `count` is the number of stored states, and those from `source` to `end`
+    are the level's frontier, still to be expanded. `capacity` states fit without growing, and
+    `quota` is the limit on states. A batch of successors has at most `batch + cap` of them.
     """
 
     def __init__(self, kernel: Kernel, memory: int, halt: Cells | None = None) -> None:
@@ -95,12 +95,12 @@ class Partition(Worker):
 
     @property
     def headroom(self) -> int:
-        """The rows that a round of several threads may add without a larger table."""
+        """The state vectors that a round of several threads may add without a larger table."""
         return self._capacity_for(self.bits, MAX_ROUND_LOAD) - self.count
 
     @property
     def rows_left(self) -> int:
-        """A lower bound of the rows that can be added before any limit is reached."""
+        """A lower bound of the state vectors that can be added before any limit is reached."""
         doubled = self._capacity_for(min(self.bits + 1, MAX_BITS), MAX_LAST_LOAD)
         fitting = max(doubled, self._capacity_for(self.bits, MAX_LAST_LOAD))
         return min(fitting, self.quota) - self.count
@@ -110,11 +110,11 @@ class Partition(Worker):
         return 8 * self.words + 4  # with its parent
 
     def _capacity_for(self, bits: int, load: float) -> int:
-        """Rows that fit with a table of this size."""
+        """State vectors that fit with a table of this size."""
         return min(int(load * (k.GROUP << bits)), self._max_rows(bits))
 
     def _max_rows(self, bits: int) -> int:
-        """Rows that the memory and the range of state numbers allow with a table of this size."""
+        """States that the memory and the range of state numbers allow with a table of this size."""
         memory = self.memory + self.arena.saved_bytes - self.buffer_bytes - (k.GROUP_BYTES << bits)
         reserved = self.arena.reserved // (8 * self.words)
         return max(0, min(memory // self._row_bytes, reserved, MAX_IDS))
@@ -133,7 +133,7 @@ class Partition(Worker):
         )
 
     def compress(self, end: int) -> None:
-        """Compresses the rows before `end`. To expand them, call `restore_sources`."""
+        """Compresses the state vectors before `end`. To expand them, call `restore_sources`."""
         try:
             self.arena.compress(end, self.pool)
         finally:
@@ -141,7 +141,7 @@ class Partition(Worker):
         self._resize()
 
     def decompress(self) -> None:
-        """Restores all compressed rows. Raises MemoryLimitExceeded."""
+        """Restores all compressed state vectors. Raises MemoryLimitExceeded."""
         if self.compressed:
             if self.used_bytes + self.arena.saved_bytes > self.memory:
                 raise MemoryLimitExceeded
@@ -172,7 +172,7 @@ class Partition(Worker):
                         self.arena.restore(range(number - 1, number))
 
     def grow(self, rows: int) -> bool:
-        """Makes space for more rows; False if the memory or the range of ids is exhausted."""
+        """Makes space for more states; False if the memory or the range of ids is exhausted."""
         want = self.count + rows
         while self.capacity < want and self._may_double(want):
             self.table.grow(2 * k.GROUP_BYTES << self.bits)
@@ -184,7 +184,7 @@ class Partition(Worker):
         return self.capacity >= want
 
     def clear(self, first: int, bits: int) -> None:
-        """Drops all rows; new ones are stored from index `first` on.
+        """Drops all state vectors; new ones are stored from index `first` on.
 
         bits: log2 of the number of groups in the table.
         """
@@ -194,11 +194,11 @@ class Partition(Worker):
         self.grow(self.batch + self.cap)
 
     def keep_rows(self) -> None:
-        """Frees the hash table and the parents. From now on the rows can only be read."""
+        """Frees the hash table and the parents. From now on the state vectors can only be read."""
         del self.table, self.parents
 
     def keep_first_row(self) -> None:
-        """Frees the other rows, after `keep_rows`."""
+        """Frees the other state vectors, after `keep_rows`."""
         kept = range(min(1, self.count))
         rows = self.arena.read(kept)
         self.arena = Arena(self.words, 1, rows.nbytes)
@@ -234,7 +234,7 @@ class Partition(Worker):
         self.put(MAX_PROBE=max([self.max_probe, *distances]))
 
     def _may_double(self, want: int) -> bool:
-        """Does a table of twice the size fit, and would it hold more rows than this one?"""
+        """Does a table of twice the size fit, and would it hold more states than this one?"""
         rows = self._max_rows(self.bits + 1)
         return (
             self.bits < MAX_BITS
@@ -267,7 +267,7 @@ class Partition(Worker):
         return status
 
     def absorb(self, rows: Rows, parents: NDArray[np.uint32]) -> int:
-        """Inserts contiguous rows."""
+        """Inserts contiguous state vectors."""
         self.put(CURSOR=0)
         arguments = address_of(rows), address_of(parents), len(rows)
         while (status := self.call(KERNELS.absorb, *arguments)) == k.ARENA_FULL:
@@ -278,7 +278,7 @@ class Partition(Worker):
     # -- what it holds
 
     def rows(self) -> Rows:
-        """A view of all rows."""
+        """A view of all state vectors."""
         assert not self.compressed
         return self.arena.view(np.uint64, self.count * self.words).reshape(-1, self.words)
 

@@ -67,16 +67,17 @@ FIRST_SLICE = 1 << 14  # the transitions of the first slice
 MAX_RETRACED = 1 << 20  # most states that are searched again to find a path through carried levels
 THREAD_SECONDS = 0.002  # the least work for which another thread is woken
 NARROW_SECONDS = 0.3  # after so much CPU time, costly narrow levels get threads, too
-SCANNED_ROWS = 1 << 17  # the least rows that a thread gets when all are read
-COMPRESS_FROM_BYTES = 1 << 30  # compression starts once the rows take so many bytes,
+SCANNED_ROWS = 1 << 17  # the least state vectors that a thread gets when all are read
+COMPRESS_FROM_BYTES = 1 << 30  # compression starts once the state vectors take so many bytes,
 COMPRESS_FROM_SHARE = 32  # or one part in this many of the memory
 COMPRESSED_BYTES = 1 << 22  # the least bytes compressed at once, so that threads can share the work
 COMPRESSION_SHARE = 0.2  # the largest share of CPU time for compression, while memory is ample
-# Before that, a search that `compresses_early` leaves so many bytes of the newest rows as they are,
+# Before that, a search that `compresses_early` leaves so many bytes of the newest state vectors as
+# they are,
 PLAIN_BYTES = 24 << 20
 PLAIN_SHARE = 1 / 2  # and as much of the queue as fits into this share of its memory
 NEWEST_SHARE = 1 / 8  # this end of the queue is not compressed, as many duplicates are found there
-READ_COST = 0.3  # the cost of reading a compressed row, relative to that of compressing it
+READ_COST = 0.3  # the cost of reading a compressed state vector, relative to that of compressing it
 PENDING_FACTOR = 6  # a guess of the states still to come, for each that waits to be expanded
 TELLING_LEVEL = 256  # the growth of a level with fewer states says little
 
@@ -105,10 +106,10 @@ def path_backwards(
     depth: int,
     least: Callable[[int, Rows], Rows],
 ) -> Rows:
-    """The same path to a row as `MemorySearch.path`, for searches that store no parents.
+    """The same path to a state vector as `MemorySearch.path`, for searches that store no parents.
 
     sizes: the number of states in each level.
-    least: given a level and a row, returns the least predecessor of the row in that level.
+    least: given a level and a state vector, returns its least predecessor in that level.
     """
     path = [row]
     narrow = min(depth, narrow_levels(sizes))
@@ -123,7 +124,7 @@ def path_backwards(
 
 
 def _retrace_path(kernel: Kernel, memory: int, row: Rows, depth: int) -> Rows | None:
-    """The path to a row at this depth, found by a new search; None if memory runs out."""
+    """The path to a state vector at this depth, found by a new search; None if memory runs out."""
     search = MemorySearch(kernel, Limits(max_depth=depth, max_memory=memory))
     if search.run().stopped_by == StopCause.INTERRUPT:
         raise KeyboardInterrupt
@@ -156,9 +157,9 @@ class MemorySearch(MemoryLevels):
     """
 
     may_compress = False
-    """Allows compressing old rows. Set it before `run`; `plain_partition` restores them."""
+    """Allows compressing old states. Set it before `run`; `plain_partition` restores them."""
     compresses_early = False
-    """Are rows so wasteful that compressing them costs about as much as new pages for them?"""
+    """Are states so wasteful that compressing them costs about as much as new pages for them?"""
     states_to_finish = 0
     """The search may pass its limit on states, as long as it is likely to end within this many."""
 
@@ -271,8 +272,8 @@ class MemorySearch(MemoryLevels):
         if event[ERROR_SITE]:
             self._findings.events.append(SearchEvent("fault", int(event[ERROR_SITE]) - 1, -1, 0))
         parents = np.full(len(rows), k.NO_PARENT, np.uint32)
-        # `absorb` stores the rows that are new. The initial states count as the successors of a
-        # level -1, so ending that one starts level 0.
+        # `absorb` stores the state vectors that are new. The initial states count as the successors
+        # of a level -1, so ending that one starts level 0.
         return self._explain(part.absorb(rows, parents)) or self._end_level(-1)
 
     def _explain(self, status: int) -> StopCause | None:
@@ -298,7 +299,7 @@ class MemorySearch(MemoryLevels):
             raise CarryFailed
         if stopped:
             return stopped
-        if self.partition.count != saved.ends[-1]:  # converted rows have merged
+        if self.partition.count != saved.ends[-1]:  # converted state vectors have merged
             raise CarryFailed
         # Only a search from the start finds the nearest state in which a new property fails.
         try:
@@ -321,7 +322,7 @@ class MemorySearch(MemoryLevels):
         return self._rounds.take_workers(self.kernel, self.threads if is_large else 1)
 
     def _load(self, pieces: Iterable[tuple[Rows, Ids]], saved: SavedLevels) -> StopCause | None:
-        """Stores the rows and parents of saved or carried levels, which come in pieces."""
+        """Stores the state vectors and parents of saved or carried levels, which come in pieces."""
         part = self.partition
         workers = self._take_loaders(saved)
         insert = partial(self._rounds.append, workers) if len(workers) > 1 else part.absorb
@@ -337,7 +338,8 @@ class MemorySearch(MemoryLevels):
         part = self.partition
         part.put(QUOTA=self._quota)
         # Each worker drops the successors that it finds in its cache `recent`. The cache is filled
-        # with a stored state, since the row of zeros that it starts with might be a new one.
+        # with a stored state, since the state vector of zeros that it starts with might be a new
+        # one.
         for worker in self._workers:
             worker.recent[:] = self.row(0)
         while True:
@@ -356,7 +358,7 @@ class MemorySearch(MemoryLevels):
         return NO_LIMIT if max_states is None else max(self._distinct, max_states)
 
     def _compress(self, expanded: int) -> None:
-        """Compresses all but the newest rows, if that is worth its time.
+        """Compresses all but the newest state vectors, if that is worth its time.
 
         `expanded` is the number of states that have been expanded.
         """
@@ -369,7 +371,7 @@ class MemorySearch(MemoryLevels):
             waiting = min((part.count - expanded) * width, int(PLAIN_SHARE * self.used_bytes))
             end = min(end, part.count - max(PLAIN_BYTES, waiting) // width)
         checkpoint = self._checkpoint
-        if checkpoint and checkpoint.copied < checkpoint.written:  # its thread is reading rows
+        if checkpoint and checkpoint.copied < checkpoint.written:  # its thread is reading states
             end = min(end, checkpoint.copied)
         if (
             not (self.may_compress and part.arena.is_compressible)
@@ -377,7 +379,8 @@ class MemorySearch(MemoryLevels):
             or (end - part.compressed) * width < COMPRESSED_BYTES
         ):
             return
-        # The CPU seconds that compression has cost so far, with the comparisons of compressed rows.
+        # The CPU seconds that compression has cost so far, with the comparisons of compressed state
+        # vectors.
         cost = part.arena.seconds * (1 + READ_COST * part.compressed_reads / (part.compressed or 1))
         is_cheap = cost <= COMPRESSION_SHARE * (time.process_time() - self._cpu)
         if is_cheap or 2 * self.used_bytes > self.memory:
@@ -453,7 +456,7 @@ class MemorySearch(MemoryLevels):
         self.partition.put(WANT=self._findings.want)
 
     def _choose_state(self, states: list[int]) -> int:
-        """Returns, of these ids, that of the state with the least row."""
+        """Returns, of these ids, that of the state with the least state vector."""
         return min(states, key=lambda state: self.row(state).tolist())
 
     # -- slices and rounds: each returns LEVEL_DONE (the level is finished), BUDGET_SPENT (it is
@@ -542,7 +545,7 @@ class MemorySearch(MemoryLevels):
     # -- reading the states
 
     def _scan[T](self, function: Callable[[Iterable[Rows]], T]) -> list[T]:
-        """Splits the rows among the threads, and returns the result of `function` for each
+        """Splits the state vectors among the threads, and returns the result of `function` for each
         share."""
         part = self.partition
         shares = part.pool.split(range(part.count), SCANNED_ROWS)
@@ -566,7 +569,7 @@ class MemorySearch(MemoryLevels):
         return np.array([self.row(state) for state in reversed(ids)])
 
     def path(self, state_id: int) -> Rows:
-        """Returns the rows of a shortest path to a state.
+        """Returns the state vectors of a shortest path to a state.
 
         It goes back by least predecessors through the wide levels, and by the stored parents
         through the narrow ones, which end at the depth `first`.

@@ -69,14 +69,14 @@ class StateStore:
         )
 
     def path(self, state_id: int) -> Rows:
-        """The rows of a shortest path from an initial state to this one, both included.
+        """The state vectors of a shortest path from an initial state to this one, both included.
 
         With symmetry they are canonical.
         """
         raise NotImplementedError
 
     def row(self, state_id: int) -> Rows:
-        """The row of a state."""
+        """The stored vector of a state."""
         return np.array(self.partition.arena.read(range(state_id, state_id + 1))[0])
 
     def find(self, row: Rows) -> int | None:
@@ -86,7 +86,7 @@ class StateStore:
         return state if state >= 0 else None
 
     def contains(self, rows: Rows) -> NDArray[np.bool_]:
-        """For each of these canonical rows, whether it is stored."""
+        """For each of these canonical state vectors, whether it is stored."""
         rows = np.ascontiguousarray(rows)
         first = address_of(rows)
         addresses = range(first, first + rows.nbytes, 8 * rows.shape[1])
@@ -136,11 +136,11 @@ class StateStore:
         return reduce(or_, hits)
 
     def sweep_rows(self, check_address: int, want: int, rows: Rows) -> int:
-        """Runs `sweep` over any contiguous rows. Call it in a block that can be halted."""
+        """Runs `sweep` over any contiguous state vectors. Call it in a block that can be halted."""
         return KERNELS.sweep(self.describe_rows(rows), check_address, want, 0, len(rows))
 
     def describe_rows(self, rows: Rows) -> Cells:
-        """The fields of a partition that has only these contiguous rows, for kernels that read."""
+        """The fields of a partition with only these contiguous states, for kernels that read."""
         fields = np.zeros(len(k.FIELDS), np.int64)
         fields[k.ARENA] = address_of(rows)
         fields[k.WORDS] = self.kernel.words
@@ -158,7 +158,7 @@ class StateStore:
         end = part.source
         if depth is not None and depth < len(self._ends):
             end = min(end, self._ends[depth])
-        p = part.p.copy()  # the fields for the kernel, whose array of rows is each piece in turn
+        p = part.p.copy()  # the fields for the kernel, whose array of states is each piece in turn
         p[k.EXPAND] = expand
         with self.halting():
             for rows in part.arena.read_pieces(range(end)):
@@ -172,7 +172,7 @@ class StateStore:
         return False
 
     def canonical(self, rows: Rows) -> Rows:
-        """How the search stores a row, or each of several: after symmetry and reduction."""
+        """How the search stores a state, or each of several: after symmetry and reduction."""
         return self._canonical(rows.reshape(-1, self.kernel.words)).reshape(rows.shape)
 
     def _canonical(self, rows: Rows) -> Rows:
@@ -186,7 +186,7 @@ class StateStore:
 
     @property
     def plain_partition(self) -> Partition:
-        """The partition, for kernels that read rows directly. Raises MemoryLimitExceeded."""
+        """The partition, for kernels that read states directly. Raises MemoryLimitExceeded."""
         self.partition.decompress()
         return self.partition
 

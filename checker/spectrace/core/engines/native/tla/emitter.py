@@ -127,7 +127,7 @@ class Emitter(Writer):
         """Writes the code for a formula, and returns its condition; 0 or 1 if that is constant.
 
         A test rule gives the condition directly. Otherwise, or if the value is known or comes from
-        another unit, the id is converted. The kernel "truth" doubts an id that is no Boolean.
+        another unit, the id is converted. The kernel "truth" bails out on an id that is no Boolean.
         """
         known = self.units.encode_constant(term) if is_constant(term) else 0
         if known in (h.FALSE, h.TRUE):
@@ -303,7 +303,7 @@ class Emitter(Writer):
         """Leaves the block of `until_stopped` if the unit that was just called has found a step."""
 
     def _peek(self, path: Term) -> Operand:
-        """Emits the value of a path as a key of a memo. An undefined path gives 0, and no doubt."""
+        """Emits a path's value as a key of a memo. An undefined path gives 0, and no bail-out."""
         is_selection = operator_of(path) == SELECTION
         # `Units.list_keys` replaces a split variable by its columns.
         if path.kind in NAMES and isinstance(path.data, Column):

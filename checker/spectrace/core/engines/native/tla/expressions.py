@@ -118,7 +118,7 @@ def _test_equal(code: Emitter, term: Term) -> Operand:
 
 
 def _note_lost_update(code: Emitter, term: Term, result: Operand) -> Operand:
-    """Raises the flag of a term, and returns `result`. After a doubt, operands may be wrong."""
+    """Raises the flag of a term, and returns `result`. After a bail-out, operands may be wrong."""
     if (flag := code.units.lost_updates.find_flag(term)) is not None:
         pointer = f"inttoptr (i64 {addressof(flag)} to ptr)"
         state = code.compute(f"or i64 {code.load(pointer)}, {code.load(code.word(h.STATUS))}")

@@ -50,7 +50,7 @@ from spectrace.core.tla.semantics.values import State, Value
 
 # An error in a unit need not be one of the spec: the evaluator is lazy, and may not need that part
 # of the enclosing unit. So the enclosing units are tried in turn. As that is slow in deep
-# recursion, after this many failures in a row the doubt passes straight to the outermost unit.
+# recursion, after this many failures in a row the bail-out passes straight to the outermost unit.
 MAX_FAILURES = 8
 # Only one printed line in this many is timed, since reading the clock takes as long as printing.
 LINES_PER_TIMING = 17
@@ -93,7 +93,7 @@ class Fallback:
         self.expansions = 0
         """How many states it has expanded."""
         self.doubts: Counter[int] = Counter()
-        """How often the code of each unit has raised a doubt."""
+        """How often the code of each unit has bailed out."""
         self.has_had_effects = False
         """Might the model have printed or written anything so far?"""
         self.prepare: Callable[[Context], AbstractContextManager[object]] = nullcontext
@@ -107,7 +107,8 @@ class Fallback:
         """Is called before and after each evaluation, and after each emitted state. A search sets
         it, for example to notice that the spec has called `TLCSet("exit", TRUE)`."""
         self._lines = 0
-        # The index of the word in a context that holds the culprit's number, or 0 without a doubt.
+        # The index of the word in a context that holds the culprit's number, or 0 without a
+        # bail-out.
         self._culprit = units.word_of(CULPRIT)
         self.heap = heap
         self._units = units
@@ -138,7 +139,7 @@ class Fallback:
         self.doubts[number] += 1
         # Only a unit with a value can be evaluated here: one whose code has given up (VALUE), one
         # that has no code (REFERENCE), or an outermost one such as an invariant (FORMULA). For any
-        # other, such as one that generates steps, the doubt passes outwards.
+        # other, such as one that generates steps, the bail-out passes outwards.
         is_term = unit.mode in (Mode.VALUE, Mode.REFERENCE)
         if unit.mode is not Mode.FORMULA and not (is_term and context.failures < MAX_FAILURES):
             context.words[h.STATUS] = h.DOUBT
@@ -152,7 +153,7 @@ class Fallback:
         return self._serve(context, partial(self._evaluate_unit, context, unit))
 
     def _expand(self, address: int) -> int:
-        """Has the evaluator take all steps of a state, after a doubt that no unit has resolved."""
+        """Has the evaluator take all steps of a state, if no unit has resolved a bail-out."""
         context = self.contexts[address]
         self.has_had_effects |= self._units.has_effects
         return self._serve(context, partial(self.emit_steps, context))
@@ -179,7 +180,7 @@ class Fallback:
         self.synchronise()
         result = work()
         self.synchronise()
-        # While the doubt passes outwards, the enclosing units are charged to the same culprit.
+        # While the bail-out passes outwards, the enclosing units are charged to the same culprit.
         if context.words[h.STATUS] != h.DOUBT:
             context.words[self._culprit] = 0
         self.seconds[culprit] += time.thread_time() - started

@@ -239,7 +239,7 @@ class FlatEmitter(Emitter, ShapeWriter):
 
     def check(self, kernel: str, *arguments: Operand) -> Operand:
         """Emits the result of a kernel that is a test, by its shortcut if there is one."""
-        # `has_stopped` only ends a loop early, after a doubt or when the search is halted. An
+        # `has_stopped` only ends a loop early, after a bail-out or when the search is halted. An
         # unrolled loop is short, so there it is false (0). An ENABLED that has found a step does
         # not need it, since it leaves by `_stop_if`.
         if kernel == "has_stopped" and self._is_unrolled:
@@ -358,11 +358,11 @@ class FlatEmitter(Emitter, ShapeWriter):
     def _write_row(self, changes: dict[Term, Operand], is_step: Operand) -> Operand:
         """Emits code that counts a step, and appends its successor to the output buffer.
 
-        A stuttering step does not advance the number of rows. If the buffer is full, the successor
-        goes to a spare state, which needs no branch; ROWS still counts it.
+        A stuttering step does not advance the number of state vectors. If the buffer is full, the
+        successor goes to a spare one, which needs no branch; ROWS still counts it.
 
-        The buffer at OUT has room for CAP *rows*. A row is `key_words` words for a key, which are
-        not written here, and then the state, with a 32-bit id for each column.
+        The buffer at OUT has room for CAP state vectors. Each is `key_words` words for a key, which
+        are not written here, and then the state, with a 32-bit id for each column.
         """
         layout = self.units.layout
         # WEIGHT is how often TLC generates this step, and FIRED has a counter for each action.
@@ -415,8 +415,8 @@ class FlatEmitter(Emitter, ShapeWriter):
             if value and self.shapes.embed(value):
                 return value
         # A unit that reads the current state, and otherwise only names with constant values, is the
-        # same in each round of a loop. It may fail, so it is not moved before the loop: the first
-        # round that needs it fills a cell, which is 0 until then.
+        # same in each iteration of a loop. It may fail, so it is not moved before the loop: the
+        # first iteration that needs it fills a cell, which is 0 until then.
         names = sort_terms(name for name in unit.term.free if name not in self._state)
         values = [self.known.get(name) for name in names]
         is_fixed = all(isinstance(value, int) for value in values) and not unit.term.has_effects
@@ -501,8 +501,8 @@ class FlatEmitter(Emitter, ShapeWriter):
             self.inlined.add(unit)
             return result
 
-        # After a doubt, the reference evaluator evaluates the whole unit in whose function it
-        # arose. Inlining a unit that has had doubts would thus hand it the much larger root.
+        # After a bail-out, the reference evaluator evaluates the whole unit in whose function it
+        # arose. Inlining a unit that has had bail-outs would thus hand it the much larger root.
         is_doubtful = unit.number in self._profile.doubted
         if is_doubtful or unit in self._too_long or unit in self._open or not self._has_room():
             return None

@@ -51,7 +51,7 @@ from spectrace.core.tla.semantics.terms import Term
 from spectrace.core.tla.semantics.values import State
 
 ROUND = 1 << 16  # states or steps for each thread, between two chances to optimise the code
-PIECE_BYTES = 1 << 18  # of compressed rows that are restored at once
+PIECE_BYTES = 1 << 18  # of compressed state vectors that are restored at once
 SAMPLE = 1 << 11  # so few states or steps are not worth interrupting
 
 OTHER_STEPS = "the steps from a state are not the same each time"
@@ -102,7 +102,7 @@ class TlaGraph:
         self._first_action = len(state_atoms)
         self._units: dict[Term, int] = {}  # the number of each atom's compiled function
         self._compile(state_atoms)
-        self._partition = search.partition  # the search's table of rows
+        self._partition = search.partition  # the search's table of state vectors
         self._count = self._partition.count
         self._searched = searched
         self._has_arrivals = bool(machine.model.symmetry or (machine.model.view and action_atoms))
@@ -126,7 +126,7 @@ class TlaGraph:
 
     @cached_property
     def _rows(self) -> Rows:
-        """All rows, for kernels that follow edges. Compressed ones are restored for that."""
+        """All states, for kernels that follow edges. Compressed ones are restored for that."""
         return self._search.plain_partition.rows()
 
     def state(self, number: int) -> State:
@@ -170,7 +170,7 @@ class TlaGraph:
         """The id of the set of all permutations that `find_canonisers` could give."""
         ties = np.zeros(len(places), np.uint32)
         locate = self._locate_successors if of_successors else self._locate_states
-        locate(places[:0])  # restoring the rows or finding the arrivals needs the threads
+        locate(places[:0])  # restoring the state vectors or finding the arrivals needs the threads
 
         def find(_thread: int, chunk: range) -> int:
             part = slice(chunk.start, chunk.stop)

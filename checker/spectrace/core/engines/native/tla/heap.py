@@ -219,7 +219,7 @@ class Context:
         self.fired = self._fired[1:actions]
         """The steps of each action from the state that was expanded last."""
         self.samples = np.zeros((h.SAMPLED_STATES, state_words), np.uint64)
-        """Some of the states that were expanded lately; unused rows are zeros."""
+        """Some of the states that were expanded lately; unused state vectors are zeros."""
         self.address = self._memory.address
         self.words = self._memory.view(np.int64, h.UNITS // 8).data
         """The fields of heap_fields.py, and the bound names."""

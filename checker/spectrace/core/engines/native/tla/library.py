@@ -57,13 +57,13 @@ Combine = Callable[[Operand, Operand], Operand]
 
 
 def _list_sequence(code: Emitter, term: Term) -> tuple[Operand, Operand]:
-    """Emits the id of a sequence and its length, with a doubt if the value is no sequence."""
+    """Emits the id of a sequence and its length, with a bail-out if the value is no sequence."""
     sequence = code.value(term)
     return sequence, code.call("count_entries", sequence)
 
 
 def list_values(code: Emitter, term: Term) -> tuple[Operand, Operand]:
-    """Emits the id of a function and its size, with a doubt if the value is no function."""
+    """Emits the id of a function and its size, with a bail-out if the value is no function."""
     function = code.value(term)
     return function, code.call("count_values", function)
 
@@ -117,7 +117,7 @@ def _count_matches(code: Emitter, matches: Term) -> Operand:
 
 
 def _test_finite(code: Emitter, term: Term) -> Operand:
-    """The rule for `IsFiniteSet`. A set with an id is finite; anything else raises a doubt."""
+    """The rule for `IsFiniteSet`. A set with an id is finite; anything else bails out."""
     code.count_elements(term.operands[0])
     return 1
 

@@ -115,7 +115,7 @@ LEVEL_FACTOR = 40  # level 2 takes this many times the weighted runs of level 1
 LEVEL_RATIO = 6  # the check must also have run this many times as long as LLVM for the first level
 RUNS_PER_RETRY = 50  # flat code is written again if more than one in so many runs is a retry
 MIN_RETRIES = 1000  # so many retries are tolerated on top of that
-DOUBT_RETRIES = 20  # a doubt counts as so many retries
+DOUBT_RETRIES = 20  # a bail-out counts as so many retries
 MAX_FAILURES = 3  # a unit whose flat code has been rejected so often gets general code
 FORKED_LINES = 8000  # a fork compiles half of the general code of this length, if a core is idle
 MAX_FORKED_BYTES = 1 << 29  # a larger process takes too long to fork
@@ -243,7 +243,7 @@ class Linker:
         return tier.level > 0 and lost > MIN_RETRIES + (runs - tier.runs) // RUNS_PER_RETRY
 
     def _count_doubts(self, unit: Unit) -> int:
-        """Returns a unit's doubts. Those in steps are all counted at the unit of `Next`."""
+        """Returns a unit's bail-outs. Those in steps are all counted at the unit of `Next`."""
         number = self._heap.words[h.STEPS] if unit.emits_steps else unit.number
         return self._fallback.doubts[number]
 

@@ -92,7 +92,7 @@ from spectrace.core.tla.semantics.terms import (
 )
 from spectrace.core.tla.semantics.values import Function, LazySet, State, Value
 
-FORMAT_VERSION = 3  # of ids, objects and rows; saved searches are valid only under the same one
+FORMAT_VERSION = 3  # of ids, objects and states; saved searches are valid only under the same one
 SPLIT_AFTER = 20_000  # states, after which a search considers splitting variables (splitting.py)
 # Under `ulimit -v`, the memory is at most one part in this many of the address space that is left,
 # since the heap reserves three times what it may use.
@@ -145,8 +145,9 @@ class Machine:
     Call `compile` before anything that runs code. Raises NotCompilable.
 
     memory: the bytes that the whole search may use.
-    names_actions: each row also has the number of the action that has reached its state.
-    partitions: the variables to store in several parts, each a *column* of the row (partition.py).
+    names_actions: each state is stored with the number of the action that has reached it.
+    partitions: the variables to store in several parts, each a *column* of the state vector
+        (partition.py).
     """
 
     # The subclasses in sequential.py and walker.py replace these.
@@ -182,7 +183,7 @@ class Machine:
             memory = min(memory, pager.memory)
         self.heap.words[h.IS_SHARED] = int(threads > 1)
         self.archive: Archive | None = None
-        """Compact storage for growing values. With it, stored rows need `restore_rows`."""
+        """Compact storage for growing values. With it, stored state vectors need `restore_rows`."""
         self.initial_generated: int | None = None
         """How many initial states TLC generates, once they have been listed."""
         analysis = Analysis(evaluator.order.rank)
@@ -209,7 +210,7 @@ class Machine:
         self._group = self.canonicalizer.permutations
         # `expand` gives the definition in TLA+ of a built-in operator that has no code of its own.
         expand = cache(partial(expand_builtin, model, Rewriter(analysis, level)))
-        # A row is a key, if a view or symmetry needs one, and then the ids of the state.
+        # A state vector is a key, if a view or symmetry needs one, and then the ids of the state.
         self.partitions = Partitions(partitions, model.variables, self.heap, expand)
         widths = self.partitions.widths
         if view := self._roots.get(h.VIEW):
@@ -256,7 +257,7 @@ class Machine:
         """Will busy units get flat code?"""
         self.optimising_seconds = 0.0
         self.labels_steps = False
-        """Will a context ask for the action of each row? Set it before `compile`."""
+        """Will a context ask for the action of each state vector? Set it before `compile`."""
         self._linker = Linker(
             self.units,
             rules.without(tuning.interpreted),
@@ -277,8 +278,8 @@ class Machine:
         is_shared = threads > GENEROUS_CONTEXTS
         self._shared_bytes = is_shared * threads * min(SHARED_MEMO_BYTES, self._memo_bytes // 2)
         self._shared_memo = reserve(self._shared_bytes)
-        # The rows that are asked for once the first buffer for the initial states is too small.
-        # They could fill an eighth of the memory, but only the written ones take any.
+        # The state vectors that are asked for once the first buffer for the initial states is too
+        # small. They could fill an eighth of the memory, but only the written ones take any.
         self._expected_initial = memory // (64 * self.words)
         # A context is idle, borrowed for a block, or leased to a worker of the search.
         self._idle: list[Context] = []
@@ -325,7 +326,7 @@ class Machine:
         return [column for term in terms for column in self.partitions.list_columns(term)]
 
     def _fill_view(self) -> Term:
-        """Returns the view, or else all variables, as the key of a row that names its action.
+        """Returns the view, or else all variables, as the key of a state that names its action.
 
         The number of the action follows the key's ids in a word that is not compared. A word holds
         two ids, so an odd number of them is padded with a zero, and an empty view with two.
@@ -374,9 +375,9 @@ class Machine:
     def _prime_constraint(self) -> Term | None:
         """Returns the state constraint over primed variables: `x' < 5` for `x < 5`.
 
-        With it, flat code tests a successor in place, and writes its row without the kernel `emit`.
-        Returns None if each step must go through that kernel, since there is more to check or
-        record, or since the constraint cannot be primed by renaming its variables (as with
+        With it, flat code tests a successor in place, and writes its state vector without the
+        kernel `emit`. Returns None if each step must go through that kernel, since there is more to
+        check or record, or since the constraint cannot be primed by renaming its variables (as with
         ENABLED).
         """
         has_checks = h.STEP_PROPERTY in self._roots or not self._can_skip_stuttering()
@@ -393,10 +394,11 @@ class Machine:
         return constraint
 
     def hash_layout(self) -> str:
-        """Returns a hash of the format of rows, which a saved search must match to be resumed."""
+        """Returns a hash of the format of states, which a saved search must match to be resumed."""
         names = [variable.name for variable in self.model.variables]
         partitions = [partition.to_json() for partition in self.partitions.listed]
-        # Rows with these canonical forms are unreadable for a search that would choose others.
+        # State vectors with these canonical forms are unreadable for a search that would choose
+        # others.
         has_new_forms = self._group and not self.model.view
         forms = ["sets last"] if has_new_forms and self.heap.words[h.FORMS] == h.SETS_LAST else []
         layout = FORMAT_VERSION, names, self.layout, *partitions, *forms
@@ -452,7 +454,7 @@ class Machine:
         self._linker.compile_pending()
 
     def stop_naming_actions(self) -> None:
-        """Makes all further rows have 0 in place of the number of an action."""
+        """Makes all further state vectors have 0 in place of the number of an action."""
         self.heap.words[h.VIEW] = self.units.get(Mode.VIEW, self._roots[h.VIEW]).number
 
     def _can_skip_stuttering(self) -> bool:
@@ -589,8 +591,8 @@ class Machine:
         """
         if not self.is_flat or self.has_effects or h.INVARIANT not in self._roots:
             return
-        # The results are dropped. What matters is that the runs are counted, and that the rows
-        # become the samples from which `optimise` takes the shapes.
+        # The results are dropped. What matters is that the runs are counted, and that the state
+        # vectors become the samples from which `optimise` takes the shapes.
         states = np.arange(len(rows), dtype=np.int32)
         arrays = rows, states, np.zeros(0, np.int64), np.zeros(len(rows), np.bool_)
         with self.borrow() as context:
@@ -616,7 +618,8 @@ class Machine:
             if self._linker.is_due(records, busy_runs):
                 started = time.thread_time()
                 states = np.concatenate([context.samples for context in contexts]).view(np.uint32)
-                # These are samples of the expanded states. An unused row has zeros, and no id is 0.
+                # These are samples of the expanded states. An unused state vector has zeros, and no
+                # id is 0.
                 self._shapes.observe(states[states[:, self.layout.places[0]] != 0].tolist())
                 self._linker.optimise(records, busy_runs)
                 self.optimising_seconds += time.thread_time() - started
@@ -787,7 +790,7 @@ class Machine:
         return _GENERATE(call)
 
     def _list_initial(self, _row: int, out: int, cap: int, _stats: int, event: int) -> int:
-        """Writes the initial states to `out`, which has room for `cap` rows, as `Kernel.initial`.
+        """Writes the initial states to `out`, with room for `cap` of them, as `Kernel.initial`.
 
         Returns their number. A result above `cap` is no count, but the room to call again with. The
         two words at `event` get the number of states that a constraint excludes, and whether there
@@ -795,18 +798,20 @@ class Machine:
         """
         with self.borrow() as context:
             context.words[h.UNCHECKED] = 0
-            # The source row 0 asks for the initial states. The result is -1 after an error.
+            # The address 0 as the source asks for the initial states. The result is -1 after an
+            # error.
             rows = STEPS.list_steps(context.address, 0, out, cap)
             fields = (ctypes.c_int64 * 2).from_address(event)
             fields[:] = [context.words[h.CUT], rows < 0 or context.words[h.VIOLATED]]
             # A resumed search has the count from its checkpoint. Keep that if it is larger, since
             # memory may not allow this search to list them all.
             self.initial_generated = max(self.initial_generated or 0, context.words[h.GENERATED])
-            # Listing stops at the first row too many, and starts again with as much room as this.
+            # Listing stops at the first state vector too many, and starts again with as much room
+            # as this.
             return max(rows, self._expected_initial if rows > cap else 0)
 
     def _list_successors(self, row: int, out: int, cap: int, _stats: int, _event: int) -> int:
-        """Writes a row's successors to `out`, as `Kernel.expand`. Only finding a path needs it."""
+        """Writes a state's successors to `out`, as `Kernel.expand`. Only paths need it."""
         with self.borrow() as context:
             return max(STEPS.list_steps(context.address, row, out, cap), 0)
 
@@ -819,10 +824,10 @@ class Machine:
         if self.heap.words[h.FULL]:
             raise MemoryLimitExceeded
 
-    # rows
+    # state vectors
 
     def restore_rows(self, rows: Rows) -> Iterable[Rows]:
-        """Stored rows as code can read them, in pieces. Each is valid until the next is read."""
+        """Stored states as code can read them, in pieces. Each is valid until the next is read."""
         return self.archive.restore(rows) if self.archive else [rows]
 
     def decode_row(self, row: Rows) -> State:
@@ -831,7 +836,7 @@ class Machine:
         return self.fallback.decode_state(row[self.key_words :].view(np.uint32).tolist())
 
     def encode_row(self, state: State, level: int) -> Rows | None:
-        """The row of a state; None if its view has no value."""
+        """The state vector of a state; None if its view has no value."""
         row = np.zeros(self.words, np.uint64)
         if self.archive:
             self.archive.make_room()

@@ -121,7 +121,7 @@ class TlaExploration(SearchRunner):
     may_split = True
     """May the search start again with some variables in parts?"""
     may_archive = True
-    """May growing values be stored compactly (archive.py)? Rows then need `restore_rows`."""
+    """May growing values be stored compactly (archive.py)? States then need `restore_rows`."""
     may_collect = True
     """May values move in the heap (collector.py)?"""
     may_keep_edges = True
@@ -383,7 +383,7 @@ class TlaExploration(SearchRunner):
         search.interlude = None if self.machine.has_effects else self.interlude
         search.run_interlude = partial(run_interlude, self.machine, self.expand_row)
         search.split_after, search.is_trial = self._split_after, self._is_trial
-        # Counting actions and computing edges again read the stored rows directly.
+        # Counting actions and computing edges again read the stored state vectors directly.
         model = self.model
         has_graph = model.temporal_properties and not self._has_second_search
         search.may_compress = not self.on_actions and (not has_graph or self._can_keep_edges())
@@ -391,7 +391,7 @@ class TlaExploration(SearchRunner):
         # paged heap have only the heap, and under symmetry the least permutation may depend on ids.
         search.may_archive = self.may_archive and not (model.temporal_properties or self.on_actions)
         search.may_archive &= not (self._is_saved or self.model.symmetry or is_paging())
-        # Registers hold ids too, and a row with an action holds more than ids.
+        # Registers hold ids too, and a state vector with an action holds more than ids.
         has_other_ids = self.machine.bank is not None or self.on_actions
         if self.model.view and self.may_collect and not (has_other_ids or is_paging()):
             search.collector = Collector(self.machine, search.partition)
@@ -443,15 +443,16 @@ class TlaExploration(SearchRunner):
         heap = self.machine.heap
         heap.words[h.LIMIT] = min(heap.words[h.LIMIT], max(MIN_HEAP_BYTES, self._memory // 2))
         is_small = heap.used_bytes < SMALL_HEAP * heap.words[h.LIMIT] and not heap.words[h.FULL]
-        if self.machine.archive:  # its rows are restored and serialised
+        if self.machine.archive:  # its state vectors are restored and serialised
             is_small = False
             kernel = self._make_kernel()
         limits, threads, progress, _, clock = self._disk_settings
         data = saved[1] if saved else None
         start = counters, SearchClock(*clock), progress
-        # `kernel.compared` is not 0 if only the first words of a row identify its state. The order
-        # then decides which of several equivalent rows is stored. And sorted levels have no
-        # parents, so a path is found by taking steps again, which effects may change.
+        # `kernel.compared` is not 0 if only the first words of a state vector identify its state.
+        # The order then decides which of several equivalent state vectors is stored. And sorted
+        # levels have no parents, so a path is found by taking steps again, which effects may
+        # change.
         needs_order = kernel.compared or self.machine.has_effects
         # A checkpoint has decided already. Otherwise the heap and the need for order decide.
         if saved[0] == SORTED if saved else is_small and not needs_order:
@@ -586,13 +587,13 @@ class TlaExploration(SearchRunner):
         return [(self.machine.decode_row(search.row(n)), search.depth_of(n) + 1) for n in last]
 
     def expand_row(self, row: Rows, context: Context) -> Rows | None:
-        """Returns a row's successors within the constraints, or None after an evaluation error.
+        """Returns a state's successors within the constraints, or None after an evaluation error.
 
         A step to the same state may be left out.
         """
         words = self.machine.words
         if archive := self.machine.archive:
-            ((row,),) = archive.restore(row[None])  # one block with one row
+            ((row,),) = archive.restore(row[None])  # one block with one state vector
         count = FIRST_SUCCESSORS
         out = np.zeros((0, words), np.uint64)
         # `list_steps` returns the number of successors, or -1 after an error. If there was too

@@ -82,7 +82,7 @@ SLICE_HEAP_BYTES = 1 << 21  # that a slice of many levels should add, since it c
 
 
 class TlaMemorySearch(MemorySearch):
-    """A `MemorySearch` over the rows of a `Machine`. The `settings` are those of the base class."""
+    """A `MemorySearch` over the states of a `Machine`. `settings` are those of the base class."""
 
     compresses_early = True
     may_archive = False
@@ -132,7 +132,7 @@ class TlaMemorySearch(MemorySearch):
         return super()._resume(saved)
 
     def close(self) -> None:
-        self.collector = self.edge_log = None  # they would keep the rows alive
+        self.collector = self.edge_log = None  # they would keep the state vectors alive
         super().close()
 
     @property
@@ -169,7 +169,7 @@ class TlaMemorySearch(MemorySearch):
             super()._save()
 
     def _compress(self, expanded: int) -> None:
-        """Collects first, and compresses only old rows while there is much garbage."""
+        """Collects first, and compresses only old state vectors while there is much garbage."""
         if self._ends:  # otherwise saved levels are being loaded
             self._collect(YOUNG_SHARE)
         if not (self.collector and self.collector.is_useful and self.collector.has_young_rows):
@@ -177,7 +177,7 @@ class TlaMemorySearch(MemorySearch):
 
     @property
     def is_readable(self) -> bool:
-        """Has it rows, whose values can be decoded?"""
+        """Has it state vectors, whose values can be decoded?"""
         return bool(self._parts and self._ends) and not self._machine.heap.words[h.FULL]
 
     def _generate_initial(self) -> tuple[Rows | None, NDArray[np.int64]]:
@@ -236,7 +236,7 @@ class TlaMemorySearch(MemorySearch):
         machine = self._machine
         order = machine.fallback.evaluator.order
         machine.archive = Archive(machine.heap, order, machine.words, machine.forget_values)
-        self.split_after = None  # choosing parts would read the rows
+        self.split_after = None  # choosing parts would read the state vectors
         self.kernel = adapt_kernel(self.kernel)
         for worker in self._workers:
             worker.use(self.kernel)
@@ -381,9 +381,10 @@ class TlaMemorySearch(MemorySearch):
         return min(states)
 
     def path(self, state_id: int) -> Rows:
-        """Returns the rows up to a state, by following the parents.
+        """Returns the state vectors up to a state, by following the parents.
 
-        Choosing predecessors by the order of rows would not make the path unique, as ids vary.
+        Choosing predecessors by the order of state vectors would not make the path unique, as ids
+        vary.
         """
         return self.follow_parents(state_id)
 
@@ -403,15 +404,15 @@ class TlaMemorySearch(MemorySearch):
 
 
 class ActionTally:
-    """Counts the stored states by the action that reached them first. It reads each row once.
+    """Counts the stored states by the action that reached them first. It reads each state once.
 
-    A row has that action's number in the word after the compared ones (layout.py), or 0 for an
-    initial state.
+    A state vector has that action's number in the word after the compared ones (layout.py), or 0
+    for an initial state.
     """
 
     def __init__(self, machine: Machine) -> None:
         self._machine = machine
-        self._read = 0  # rows
+        self._read = 0  # state vectors
         self._distinct = np.zeros(1 + len(machine.model.actions), np.int64)
 
     def update(self, search: StateStore | None) -> ActionCounts:
@@ -425,7 +426,7 @@ class ActionTally:
     def finish(self, search: StateStore | None) -> ActionCounts:
         """Returns the final counts of the actions.
 
-        Also removes the actions from all rows, since the audit compares whole rows.
+        Also removes the actions from all state vectors, since the audit compares them whole.
         """
         assert search
         counts = self.update(search)

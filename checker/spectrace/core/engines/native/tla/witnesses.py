@@ -171,7 +171,7 @@ def _list_sampled(search: StateStore, threads: int) -> Iterator[Sequence[Piece]]
 def _list_rounds(search: StateStore, threads: int, stride: int = 1) -> Iterator[Sequence[Piece]]:
     """Yields the pieces of each round. They are valid only until the next is read."""
     size = max(1, PIECE_BYTES // (8 * search.kernel.words))
-    if isinstance(search, MemorySearch):  # each thread restores the compressed rows that it needs
+    if isinstance(search, MemorySearch):  # each thread restores the compressed states that it needs
         read, states = search.partition.arena.read, range(0, search.partition.count, stride)
         pieces = (partial(read, states[n : n + size]) for n in range(0, len(states), size))
         yield from batched(pieces, ROUND_PIECES * threads, strict=False)

@@ -173,7 +173,7 @@ class Commute:
     # messages
 
     def _has_own_channel(self, loop: ir.For, send: ir.Send) -> bool:
-        is_single = self.names.find_single(element(loop.domain.type))  # it has at most one round
+        is_single = self.names.find_single(element(loop.domain.type))  # at most one iteration
         return bool(is_single) or (isinstance(send.to, ir.Local) and send.to.name == loop.name)
 
     def _suggest_send(self, loop: ir.For, send: ir.Send) -> str:
@@ -292,7 +292,7 @@ class Commute:
             what = f"the final value of `{user}` would depend on the order of the iterations"
             self._error(blamed, what, self._alternative(var, name))
             return []
-        # If each round adds or removes only its own element, it may test for that.
+        # If each iteration adds or removes only its own element, it may test for that.
         is_own = all(_is_set_of(added_term(w.value), loop.name) for w in writes)
         for st in inside:
             for e in expressions_of(st):

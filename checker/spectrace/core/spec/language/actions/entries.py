@@ -40,7 +40,7 @@ from spectrace.core.spec.typed.traversal import Block, statements
 
 
 def as_copied_view(infer: Infer, e: s.Expr) -> s.Expr:
-    """Rewrites `list(d.items())` to `d.copy().items()`, whose rounds each have their own key."""
+    """Rewrites `list(d.items())` to `d.copy().items()`, so each iteration has its own key."""
     match e:
         case s.Call(args=[view], generators=None) if find_conversion(
             infer, e

@@ -71,7 +71,8 @@ class Flow:
                 case ir.IfStmt():
                     pending = self._after_branches(st, pending, seen)
                 case ir.Loop():
-                    # It may not run at all, and a round may read what the one before has assigned.
+                    # It may not run at all, and an iteration may read what the one before has
+                    # assigned.
                     self._find_overwrites(st.body, {}, read := set[str]())
                     seen |= read
                     pending = {k: v for k, v in pending.items() if k not in read}

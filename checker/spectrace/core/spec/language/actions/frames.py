@@ -104,7 +104,7 @@ def _inline_second_names(body: Block) -> Block:
 
 
 def is_while(loop: ir.For | ir.Reduce) -> bool:
-    """Only the rounds of a `while` are counted up to a capacity (loops.py)."""
+    """Only the iterations of a `while` are counted up to a capacity (loops.py)."""
     match loop.domain:
         case ir.Apply(args=(_, ir.Apply(args=(ir.Apply(op="min2", args=(OpenSize(), _)), _)))):
             return True
@@ -112,7 +112,7 @@ def is_while(loop: ir.For | ir.Reduce) -> bool:
 
 
 def strip_counter(loop: ir.For) -> Block:
-    """The body of a loop. A `while` loses its check of the number of rounds."""
+    """The body of a loop. A `while` loses its check of the number of iterations."""
     if not is_while(loop):
         return loop.body
     body = map_block(loop.body, partial(rewrite, f=_drop_limit))
@@ -133,7 +133,7 @@ def rename_variables(body: Block, names: dict[str, str]) -> Block:
 
 
 def _drop_limit(e: ir.Expr) -> ir.Expr:
-    """Replaces the check with which a round of a `while` begins. Its value is never used."""
+    """Replaces the check with which an iteration of a `while` begins. Its value is never used."""
     match e:
         case ir.If(cond=ir.Apply(op="lt", args=(_, ir.Apply(op="min2", args=(OpenSize(), _))))):
             return _as_number(0)

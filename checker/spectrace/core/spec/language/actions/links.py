@@ -94,7 +94,7 @@ def mark_repeated(links: Iterable[Link], others: Collection[Link]) -> list[Link]
 
 
 def _repeat(links: Iterable[Link]) -> list[Link]:
-    """The links of a comprehension, each of whose rounds may give the same object."""
+    """The links of a comprehension, each of whose iterations may give the same object."""
     return enclose((x._replace(is_repeated=True) for x in links), (None,))
 
 

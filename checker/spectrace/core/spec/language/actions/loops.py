@@ -24,7 +24,7 @@ from spectrace.core.spec.typed.operators.table import apply
 Items = Callable[[ir.Expr], ir.Expr]  # gives the item at an index
 MAX_ROUNDS = 10_000  # of a `while`
 NOT_ENDED = f"this loop has not ended after {MAX_ROUNDS:,} rounds"
-GROWTH = 3  # a `while` that lacks rounds asks for so many times more, as each try is a new search
+GROWTH = 3  # the factor by which a `while` asks for more iterations, as each try is a new search
 ONE = ir.Const(types.INT, 1)
 
 
@@ -59,7 +59,7 @@ def _measure(names: Names, sequence: ir.Expr, out: list[ir.Stmt]) -> tuple[ir.Ex
 
 
 def count_rounds(infer: Infer, loop: s.While) -> tuple[ir.Expr, Items]:
-    """Returns the numbers of the rounds of a `while`, and the check with which each begins.
+    """Returns the numbers of the iterations of a `while`, and the check with which each begins.
 
     How many there may be is an inferred capacity, which the check of the last one overflows. At
     MAX_ROUNDS, that is an evaluation error.

@@ -68,7 +68,7 @@ def _as_quantifier(names: Names, loop: ir.ForAll, flags: set[str]) -> ir.Stmt | 
     def cut_exits(body: Block) -> Block:
         for i, st in enumerate(body):
             if isinstance(st, ir.SetFlag) and st.name in flags:
-                # What decides whether the round gets here is no part of the exit.
+                # What decides whether the iteration gets here is no part of the exit.
                 nested = [k + 1 for k in range(i) if isinstance(body[k], ir.IfStmt | ir.For)]
                 start = max(nested, default=0)
                 exits.append(body[start : i + 1])

@@ -110,7 +110,7 @@ def check_sharing(names: Names, body: Block, params: Iterable[ir.Expr] = ()) -> 
 
 
 def _find_items(e: ir.Expr) -> Iterator[tuple[str, ir.Expr]]:
-    """The sequences and indices from which loops.py computes the item of a round."""
+    """The sequences and indices from which loops.py computes the item of an iteration."""
     match e:
         case ir.Apply(op="index", args=[ir.Local(name=name), index], span=None):
             yield name, index
@@ -201,7 +201,7 @@ class Sharing:
         sequences = dict(item for x in lets if x.span == loop.span for item in _find_items(x.value))
 
         def is_past(x: Stale) -> bool:
-            """Is it the item of this round, which no later one reads?"""
+            """Is it the item of this iteration, which no later one reads?"""
             return x.name in sequences and x.part[:1] == (sequences[x.name],)
 
         # Each round can pass a link on to one more local.

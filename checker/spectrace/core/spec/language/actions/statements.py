@@ -424,7 +424,7 @@ class Statements:
         report_removals(self.infer, stmt.domain, domain, tuple(out[start:]))
 
     def _while(self, stmt: s.While, out: list[ir.Stmt]) -> None:
-        """A `while` is a `for` over the numbers of its rounds, which ends by `break`."""
+        """A `while` is a `for` over the numbers of its iterations, which ends by `break`."""
         at = stmt.span
         test = s.If(at, [(stmt.cond, stmt.body)], [s.Jump(at, "break")])
         loop = s.For(at, s.Ident(at, "_"), stmt.cond, stmt.body if is_true(stmt.cond) else [test])
@@ -438,8 +438,8 @@ class Statements:
         is_ordered: bool,
         out: list[ir.Stmt],
     ) -> None:
-        # Over a set, no round reads what another assigns (commute.py), so earlier tests hold in
-        # each. Otherwise only those do that no round can undo.
+        # Over a set, no iteration reads what another assigns (commute.py), so earlier tests hold in
+        # each. Otherwise only those do that no iteration can undo.
         while is_ordered and (before := self.scope.present):
             with self._on_trial():
                 self._run_rounds(stmt, domain, items, is_ordered)

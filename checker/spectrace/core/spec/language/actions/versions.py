@@ -132,8 +132,8 @@ class Versions:
     def _is_pure(self, st: ir.Stmt, in_set_loop: bool) -> bool:
         """Is it to become an expression?
 
-        A loop in order stays a statement, which can be left early. But the rounds of a loop over a
-        set must not share a variable.
+        A loop in order stays a statement, which can be left early. But the iterations of a loop
+        over a set must not share a variable.
         """
         inside = list(statements((st,)))
         outputs = list_outputs(st)
@@ -254,7 +254,7 @@ class Versions:
         return ir.Reduce(t, pair.name, first, domain, body, span=loop.span)
 
     def _add_up(self, loop: ir.For, keys: list[str], values: Values) -> ir.Expr:
-        """The values after a loop over a set, from what each round alone would make of them."""
+        """The values after a loop over a set, from what each iteration alone would make of them."""
         for st in _find_updates_in_part(loop):
             text = "a `for` over a set can change only a whole local here"
             assert st.span

@@ -11,9 +11,9 @@ argument for a sort or parameter; or the name with a prefix, like `queue.items`.
 locals and names that are not declared. The importer cannot declare a name with a prefix, and the
 module is left with none without, so neither can capture a name of the other.
 
- Nothing is type checked here. A use of a parameter becomes an `Argument` node,
-which wraps its value, and `ArgumentDecl` nodes make the type checker test later that the arguments
-fit. Errors go to `report`, which collects them without raising, so the code goes on with stand-ins.
+Nothing is type checked here. A use of a parameter becomes an `Argument` node, which wraps its
+value, and `ArgumentDecl` nodes make the type checker test later that the arguments fit. Errors go
+to `report`, which collects them without raising, so the code goes on with stand-ins.
 """
 
 from __future__ import annotations

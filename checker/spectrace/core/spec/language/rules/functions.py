@@ -105,7 +105,7 @@ def check_reduce(checker: TypeChecker, e: s.Call) -> ir.Expr:
 
 
 def _find_result_type(t: types.Type, check_round: Callable[[types.Type], ir.Expr]) -> types.Type:
-    """Completes the type of an initial value, such as `none`, by what the rounds make of it."""
+    """Completes the type of an initial value, such as `none`, by what the iterations make of it."""
     with suppress(TypeMismatch):
         for _ in range(MAX_TRIALS):
             before = t

@@ -72,7 +72,8 @@ from spectrace.proofs.smt.unbounded.terms.sorts import Sorts
 class Comparisons(Sorts):
     """Builds the formulas that compare values or quantify over them.
 
-    An *alternative* of a type is one form of its values, such as `none` for an option (sorts.py).
+    A variant (`Alternative`) of a type is one form of its values, such as `none` for an option
+    (sorts.py).
     """
 
     def sort_of(self, *values: Value) -> Any:
@@ -301,7 +302,7 @@ class Comparisons(Sorts):
 
         Returns the condition that this is possible (ignoring ranges), and the narrowed value. For
         example, an option is narrowed to its element type as `(x.present, x.value)`, and a union to
-        one record under the condition that it is that case. The value means nothing where the
+        one record under the condition that it is that variant. The value means nothing where the
         condition is false, and may be None if that is FALSE.
         """
         if isinstance(t, types.Unknown):
@@ -371,7 +372,7 @@ class Comparisons(Sorts):
         return any_of(some(xs, body(value)) for xs, value in self.bound_values(t))
 
     def bound_values(self, t: types.Type) -> list[tuple[list[Any], Value]]:
-        """For each alternative of a type, fresh constants and the value that is built from them."""
+        """For each variant of a type, fresh constants and the value that is built from them."""
         if isinstance(t, types.Unknown):  # the element type of `{}`, which has no values
             return []
         bound = []
@@ -393,7 +394,7 @@ def _equal_boxes(a: Value, b: Value, same_contents: Formula) -> Formula:
 
 
 def _narrow_union(t: types.Type, cases: Mapping[str, Opt]) -> tuple[Formula, Value]:
-    """Keeps the cases of a union that are records of type t. Returns what `narrow` does."""
+    """Keeps the variants of a union that are records of type t. Returns what `narrow` does."""
     kept = {record.name: cases[record.name] for record in variants(t) if record.name in cases}
     possible = any_of(case.present for case in kept.values())
     if isinstance(t, types.Union):

@@ -108,13 +108,13 @@ class Parts:
 
 @dataclass(frozen=True, eq=False)
 class SymbolicUnion:
-    """A union of records. Each case is present exactly if the value is the record of that name."""
+    """A union of records. A variant is present exactly if the value is the record of that name."""
 
     cases: Mapping[str, Opt]
 
 
 class LazyCases(Mapping[str, Opt]):
-    """The cases of a union, each built on first use: most formulas need one of many."""
+    """The variants of a union, each built on first use: most formulas need one of many."""
 
     def __init__(self, names: Iterable[str], build: Callable[[str], Opt]) -> None:
         self._cases: dict[str, Opt | None] = dict.fromkeys(names)
@@ -197,7 +197,7 @@ def as_option(v: Value) -> Opt:
 
 
 def cases_of(v: Parts | SymbolicUnion) -> Mapping[str, Opt]:
-    """The cases of a union. A record is a union with one case."""
+    """The variants of a union. A record is a union with one variant."""
     return v.cases if isinstance(v, SymbolicUnion) else {v.name: Opt(TRUE, v)}
 
 

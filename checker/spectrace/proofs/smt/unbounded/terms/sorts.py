@@ -56,25 +56,25 @@ def _declare_enum(name: str, members: tuple[str, ...]) -> Any:
 class Alternative(NamedTuple):
     """One form that the values of a type can take, such as `none` for an option."""
 
-    tag: str  # distinguishes it from the other alternatives of the type
+    tag: str  # distinguishes it from the other variants of the type
     sorts: list[Any]  # of the scalars that such a value consists of
     make: Callable[[list[Any]], Value]  # builds the value from terms of these sorts
 
 
 def _present(alternative: Alternative) -> Alternative:
-    """An alternative of a type, lifted to its option type."""
+    """A variant of a type, lifted to its option type."""
     tag, sorts, make = alternative
     return Alternative(f"some{tag}", sorts, lambda xs: Opt(TRUE, make(xs)))
 
 
 def product_tag(tags: Iterable[str]) -> str:
-    """The tag of an alternative of a record or tuple, from those of its parts."""
+    """The tag of a variant of a record or tuple, from those of its parts."""
     chosen = " ".join(tag for tag in tags if tag)
     return f"[{chosen}]" if chosen else ""
 
 
 def _product(name: str, parts: tuple[Alternative, ...]) -> Alternative:
-    """The alternative of a record or tuple whose parts have these alternatives."""
+    """The variant of a record or tuple whose parts have these variants."""
 
     def make(terms: list[Any]) -> Value:
         remaining = iter(terms)
@@ -223,7 +223,7 @@ class Sorts:
         raise AssertionError(t)
 
     def alternative(self, t: types.Type, tag: str) -> Alternative:
-        """The alternative of a type that has this tag."""
+        """The variant of a type that has this tag."""
         return next(alternative for alternative in self.alternatives(t) if alternative.tag == tag)
 
     def undefined(self, t: types.Type) -> Value:

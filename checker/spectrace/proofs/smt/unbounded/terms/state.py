@@ -147,7 +147,7 @@ class Symbols:
         return lambda terms: SymbolicUnion(LazyCases(records, partial(case, terms=terms)))
 
     def _set(self, name: str, elem: types.Type, keys: tuple[Any, ...]) -> ValueAtKeys:
-        """A membership relation for each alternative of the element type."""
+        """A membership relation for each variant of the element type."""
         theory = self.theory
         relations = {
             tag: self._function(f"{name} {tag}", (*keys, *sorts), z3.BoolSort())

@@ -72,10 +72,10 @@ from spectrace.proofs.smt.unbounded.terms.sorts import product_tag
 
 
 class Decomposition(NamedTuple):
-    """A value, split into the scalars of one alternative of its type."""
+    """A value, split into the scalars of one variant of its type."""
 
-    condition: Formula  # that the value has this alternative
-    tag: str  # names the alternative: "none" or "some" for an option, "" if it is the only one
+    condition: Formula  # that the value has this variant
+    tag: str  # names the variant: "none" or "some" for an option, "" if it is the only one
     scalars: list[Value]
 
 
@@ -308,10 +308,10 @@ class ValueOperations(Comparisons):
         )
 
     def decompose(self, t: types.Type, value: Value) -> list[Decomposition]:
-        """Splits a value into scalars, once for each alternative of type t that it may have.
+        """Splits a value into scalars, once for each variant of type t that it may have.
 
         An optional pair o of scalars gives (o is absent, "none", []) and (o is present, "some",
-        [its first, its second]). A record has every combination of the alternatives of its fields.
+        [its first, its second]). A record has every combination of the variants of its fields.
         """
         if isinstance(t, types.Option):
             option = as_option(value)
