@@ -5,7 +5,7 @@ The fixture has the functions of the library in a form that fails the test: with
 
 A result can pass although a part of its input was not checked, which it lists in `not_checked`. The
 hooks collect every result that the library returns during a test, and print these entries after the
-session. With `--spectrace-strict`, a test is *strict*: it fails for an entry that the user has not
+session. With `--spectrace-strict`, a test is strict: it fails for an entry that the user has not
 declared as intended.
 
 pytest loads this module in every project of an environment, so it imports almost nothing.

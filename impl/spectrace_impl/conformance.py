@@ -5,15 +5,15 @@ what it is answered. `drive`, and `validate` with a binding (a mapping from log 
 report each request, step and reply of the code to `FollowedService`. It raises WrongCall at a reply
 that the settings do not allow, and at the end checks the linearizability of the history.
 
-A *call* is one request at one *node*, a process of the spec with the identity `call.me`. An
-*ending* is a reply that the settings allow, with the status "ok", "refused" or "unknown" (the code
+A call is one request at one node, a process of the spec with the identity `call.me`. An
+ending is a reply that the settings allow, with the status "ok", "refused" or "unknown" (the code
 gives up). The fields of a `Call` tell its stage:
 
     waiting  not `is_taken`: the node has not taken its action yet
     running  `progress` is set, to (its named values, the node's variables after its action)
     due      `is_taken`, and `endings` has the replies that are allowed
 
-A request without an action is a *read*. The code may have served it at any moment, so while it
+A request without an action is a read. The code may have served it at any moment, so while it
 waits, it collects an ending for each state of its node. A call whose `id` is None was given up
 while it waited. It gets no reply, but may still cause a step.
 

@@ -2,7 +2,7 @@
 
 The settings tell `spectrace run` what the spec leaves open, in the spec's own language. For
 example, `done = "rm_state in {committed, aborted}"` says when an operation is over. A running node
-evaluates such an expression on its own variables, so it must be *local*: it may not read those of
+evaluates such an expression on its own variables, so it must be local: it may not read those of
 other nodes, or a ghost variable, which exists only for checking. Otherwise NotLocal is raised.
 """
 

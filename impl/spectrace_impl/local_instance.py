@@ -1,6 +1,6 @@
 """Prepares a spec for `spectrace run`, in which each node executes the steps of its own process.
 
-The *local* instance built here differs from the one that a search explores, since limits that only
+The local instance built here differs from the one that a search explores, since limits that only
 exploration needs do not apply: the network is not a variable with a capacity, faults have no
 budget, and parameters may be huge. The classes below override those parts of the usual binder.
 Global actions and variables belong to no process, so a spec that has them cannot run

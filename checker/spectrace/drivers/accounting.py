@@ -3,17 +3,17 @@
 An ACCEPT must not hide that an action was never taken, or a variable never compared.
 
 The list is all that the spec and the driver have, minus what the run has used. An item is
-*supplied* to an `Account` with the entry that reports it if it stays unused. For example, each
+supplied to an `Account` with the entry that reports it if it stays unused. For example, each
 variable that the code could have is supplied as "never compared", and those that were compared are
 then taken out. Actions, requests, properties and the members of the driver are entered too.
 
-A *signature* is a kind of step, such as an action or the handlers of a message. A *refused* input
-is one that the code gets although the spec disables it. A *replay* follows one given trace, and a
+A signature is a kind of step, such as an action or the handlers of a message. A refused input
+is one that the code gets although the spec disables it. A replay follows one given trace, and a
 `DrivenRecord` is a recorded run that stands in for a spec. `graph` has the states of the spec that
 the run has met, and `graph.methods` says which method of the driver takes each signature.
 judging.py adds the entries for what the run did use, but too weakly to trust.
 
-An entry is `NotChecked(kind, subject, reason, remedy, place, intended)`. It is *intended* if the
+An entry is `NotChecked(kind, subject, reason, remedy, place, intended)`. It is intended if the
 user has asked for the omission, as by the driver's `skip`.
 """
 

@@ -1,13 +1,13 @@
 """`spectrace.drive`: tests code with a spec.
 
-The user's *driver*, a subclass of `Driver`, has a method for each step of the spec. This module
+The user's driver, a subclass of `Driver`, has a method for each step of the spec. This module
 checks the arguments, loads the spec and the driver, and connects the parts that __init__.py
 describes. It then starts one of five modes: a search for a failure, a simulation in which the code
 leads, the replay of a trace, overlapping calls in threads, or `write_tour`, which only writes
 files. Finally, it adds what the run has not checked to the result.
 
-A *behaviour* is one sequence of steps on a new instance of the driver. The search plays random ones
-(*walks*), and then a *tour*, which tries every step in every state. The parts are:
+A behaviour is one sequence of steps on a new instance of the driver. The search plays random ones
+(walks), and then a tour, which tries every step in every state. The parts are:
 
     DriverMethods   matches the steps of the spec with the methods of the driver
     InputGraph      the spec's states, with the steps that the driver can take in each
@@ -17,7 +17,7 @@ A *behaviour* is one sequence of steps on a new instance of the driver. The sear
 
 A driver's `_target` has the keywords of its class statement, such as `spec=`. A `NotChecked` entry
 tells the user of something that the verdict does not cover. The driver or the spec can declare such
-a gap as *intended*, and then it gives no warning.
+a gap as intended, and then it gives no warning.
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 
 In `drive`, the driver's method for a step of the spec may be `async`. Its task may still wait when
 the step is over, and a later step may wake it. If that never happens, the test passes without
-having run the rest of the method. So this module counts how the calls end, over all *behaviours*
+having run the rest of the method. So this module counts how the calls end, over all behaviours
 (runs on fresh objects of the code), and judging.py turns that into warnings or an inconclusive
 verdict.
 

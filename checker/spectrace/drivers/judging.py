@@ -11,7 +11,7 @@ A test also finds no failure if it tries or compares nothing. So there are two q
   DriverError, unless it has assertions of its own. If nothing compared ever changed, code that does
   nothing would pass too, which gives a warning.
 
-A run is a *search*, which chooses its own steps, or a *replay* of a given trace. Only in a replay
+A run is a search, which chooses its own steps, or a replay of a given trace. Only in a replay
 is `result.reproduced` not None. The `Player` has taken the steps: its `evidence` counts what was
 compared, and `graph.taken` the different transitions. docs/reference/drivers.md states all rules.
 """

@@ -1,21 +1,21 @@
 """`drive --replay`: takes the steps of a given trace in real code, such as a counterexample.
 
 A trace may come from a result, an ITF file (the JSON traces of Apalache and Quint), a scenario, or
-a *record*, the log that `spectrace run` writes. `read_script` first turns it into a *script*: a
+a record, the log that `spectrace run` writes. `read_script` first turns it into a *script*: a
 path in the spec's own graph, found by matching the states, and the names of the steps where several
 fit.
 
-A path is `(first, [(number, key), ...])`. A *key* is the compact form of a state, and a number
-stands for a *label*, a step without its states, such as `Take(w1)`. `spec.table.expand(key)` lists
+A path is `(first, [(number, key), ...])`. A key is the compact form of a state, and a number
+stands for a label, a step without its states, such as `Take(w1)`. `spec.table.expand(key)` lists
 the `(number, key)` edges of a state. A label's *signature* is its kind of step, such as `Take`.
 
-`methods` tells which role the driver gives to each signature. Only the *inputs* of a path can be
-played: the steps that the test takes. The code takes the others, its *outputs*, by itself, and may
+`methods` tells which role the driver gives to each signature. Only the inputs of a path can be
+played: the steps that the test takes. The code takes the others, its outputs, by itself, and may
 decide otherwise than the trace did. So `play_script` also says whether the code has arrived at the
 last state; if it has not, the replay does not show the trace's violation in the code.
 
-A *request* is a call by a client of the spec. Either it causes an action, and the test makes the
-request to take that action, or it is a *read*, which takes no step.
+A request is a call by a client of the spec. Either it causes an action, and the test makes the
+request to take that action, or it is a read, which takes no step.
 """
 
 from __future__ import annotations

@@ -4,7 +4,7 @@ An input is a step that the test makes the code take, and an output one that the
 itself. A refused input is one that the spec disables, and that the code has to ignore. The report
 of a failure has the shortest trace, and a traceback without the frames of spectrace.
 
-A *replay* takes the code along one given trace instead, such as a counterexample of the spec, to
+A replay takes the code along one given trace instead, such as a counterexample of the spec, to
 see whether the code has that bug too. runner.py and judging.py fill in the result.
 """
 

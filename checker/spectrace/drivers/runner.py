@@ -1,23 +1,23 @@
 """Coordinates a run of `drive`: it tests the code until that fails, and makes the result.
 
-The test consists of *behaviours*: sequences of the spec's steps, each on fresh objects of the code.
-`Player` plays one, and its *plan* can repeat it. They come in phases:
+The test consists of behaviours: sequences of the spec's steps, each on fresh objects of the code.
+`Player` plays one, and its plan can repeat it. They come in phases:
 
 1. The failures that earlier runs have saved, since they are the likeliest to fail again.
 2. Random walks.
-3. A *tour* of all transitions, or guided walks if the graph is too large.
+3. A tour of all transitions, or guided walks if the graph is too large.
 
 After phases 2 and 3, the behaviours that took a new transition are repeated with *refused* inputs:
 messages, requests and timers that the spec disables, and that the code has to ignore.
 
 A failure is saved and shrunk. Without one, a few behaviours are repeated while time passes, to
-*probe* the timers that no step has fired. Then `Judge` notes what the run has left untested.
+probe the timers that no step has fired. Then `Judge` notes what the run has left untested.
 
-An *input* is a step that the test makes the code take, and a plan is an initial state, a seed and a
-list of inputs. An *output* is a step that the code takes by itself. A *situation* is the set of
+An input is a step that the test makes the code take, and a plan is an initial state, a seed and a
+list of inputs. An output is a step that the code takes by itself. A *situation* is the set of
 spec states in which the code may be between two steps. `graph` is the part of the spec's state
 graph that is known, and `graph.taken` counts the transitions that the code has taken. The code's
-threads and finalizers are its *background*; they can fail *late*, after their behaviour has ended.
+threads and finalizers are its background; they can fail *late*, after their behaviour has ended.
 """
 
 from __future__ import annotations
@@ -248,7 +248,7 @@ class Runner:
         `behaviour.waits` lists the numbers of inputs after which the spec demanded an output that
         only a timer could still bring. Only the end of a behaviour lets time pass to see whether it
         comes, so the prefix is played as a behaviour of its own. Unlike in `_probe_timers`, an
-        error in it is a failure. This is done once for each *place*: a situation, with the input
+        error in it is a failure. This is done once for each place: a situation, with the input
         that led to it, if any.
         """
         probed = set()

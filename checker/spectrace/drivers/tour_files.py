@@ -1,17 +1,17 @@
 """`drive --write-tour`: writes paths that cover a spec, for a test runner in any language.
 
 Each file is one path from an initial state, in ITF, the JSON format for traces of Apalache and
-Quint. Together they take every transition, which makes them a *tour*. A path goes by a shortest way
+Quint. Together they take every transition, which makes them a tour. A path goes by a shortest way
 to a state with an untaken transition, and continues while further ones are near. The tour of a
 driver (strategies.py) does the same, but has to follow the choices of the code; here the files make
 them all. For a graph that is too large for that, the files can be random walks instead.
 
 The files follow `quint run --mbt`: a state names the action that has led to it, and has an option
-for every argument of any action, its *picks*. After `Prepare(r1)`, the pick for its parameter is
+for every argument of any action, its picks. After `Prepare(r1)`, the pick for its parameter is
 `Some(r1)`, and those that only other actions have are `None`.
 
 The graph comes from `spec.table` (core/models/step_table.py), which knows a state by a compact
-*key*, and a step by the number of its *label*: the action with its arguments. A label is `beyond`
+key, and a step by the number of its label: the action with its arguments. A label is `beyond`
 if its step leaves the instance's bound. A `KeyPath` is a pair of the first key and a list of edges.
 """
 

@@ -2,8 +2,8 @@
 
 A history is a log of clients' calls and replies, in a format that is largely guessed. ACCEPT would
 mislead if, say, the field with the replies had never been read. So each result carries an
-*account*: a list of `NotChecked` entries for whatever the log contains and the verdict does not
-cover. The user can declare an entry as *intended* (`--not-checked field:node`, or in the log's
+account: a list of `NotChecked` entries for whatever the log contains and the verdict does not
+cover. The user can declare an entry as intended (`--not-checked field:node`, or in the log's
 header).
 
 This module gathers the entries, most of which come from objects/account.py and objects/caveats.py.
@@ -96,7 +96,7 @@ class AccountedResult(ReportedResult):
         self._entries = list(map(self._spell, dict.fromkeys([*entries, *account.list_unused()])))
 
     def _count_totals(self) -> dict[str, int]:
-        """Counts all operations, and the *dropped* ones, which cannot affect the verdict: they
+        """Counts all operations, and the dropped ones, which cannot affect the verdict: they
         failed, or are reads with an unknown outcome."""
         history = self.history
         lost_reads = sum(not op.known and only_reads(op) for op in history.operations)

@@ -1,13 +1,13 @@
 """`linearizable`: checks a recorded history of clients' calls and replies against an object.
 
-The *object* is the sequential specification, such as a register. The check reads the logs
+The object is the sequential specification, such as a register. The check reads the logs
 (objects/histories.py), chooses the object and splits the operations by key (choice.py), and
 searches each such *subhistory* for a linearization (objects/linearize.py), unless its written
 values are distinct (distinct_values.py). With `isolation`, it checks transactions for another
 level instead (isolation/).
 
 The meaning of a log is partly guessed, and a wrong guess must not lead to ACCEPT. So the history
-may be read and checked again, under another *reading*. From the inside out:
+may be read and checked again, under another reading. From the inside out:
 
 - `check` gives the verdict for one reading.
 - `judge` checks a second one if the first has left `questions`, such as whether `push` and `pop`

@@ -1,6 +1,6 @@
 """Chooses the sequential objects for a history, and splits it into independent subhistories.
 
-This prepares the search of `spectrace linearizable`. The *object* defines what the operations do
+This prepares the search of `spectrace linearizable`. The object defines what the operations do
 when they run one at a time. It is a spec that ships with spectrace (OBJECTS), a spec or TLA+ module
 of the user's, or the built-in store for transactions (the imported NAME, "transactions"). Of an
 operation, `f` is the name, `given` the argument and `answer` the result; it is `known` if it surely

@@ -2,7 +2,7 @@
 
 The input is a recorded history of database transactions, and the question is whether it satisfies
 read committed, snapshot isolation or serializability. `check_isolation`, at the end of this file,
-lets isolation/ search for an *anomaly*, the evidence of a violation. That is a read that nothing
+lets isolation/ search for an anomaly, the evidence of a violation. That is a read that nothing
 explains, or a cycle of dependencies. The base class adds the list of what the log contains and the
 verdict does not cover.
 """

@@ -1,6 +1,6 @@
 """The result of `spectrace linearizable`: its verdict, witness, text, JSON and diagram.
 
-A recorded history of clients' operations is split into *parts*, usually one for each key, and each
+A recorded history of clients' operations is split into parts, usually one for each key, and each
 is searched for a linearization (objects/linearize.py). One rejected part rejects the history. Most
 of this file builds the `Witness`, which explains a rejection from what that search has left:
 

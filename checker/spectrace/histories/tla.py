@@ -4,7 +4,7 @@ The history is a log of clients' operations, each with a name (`f`), an argument
 result (`answer`). An operation is matched by name with a definition on the way from `Next`. It is
 possible in a state if that action has a step with the logged arguments and result. The base
 classes (objects/spec_calls.py, objects/spec_object.py) do the matching. They expect the result in
-a parameter `result` and the client in `process`, so `_adapt` renames what plays these *roles*.
+a parameter `result` and the client in `process`, so `_adapt` renames what plays these roles.
 
 An operation can state its result in three ways:
 
@@ -14,12 +14,12 @@ An operation can state its result in three ways:
 
 TLA+ has no types that would say how to read a logged reply. So this class runs sample calls to see
 what an action returns: whether that is a truth value or a number, and whether a reply such as
-`{"value": 1, "revision": 7}` is a record of the module, or only an *envelope* around the result 1.
+`{"value": 1, "revision": 7}` is a record of the module, or only an envelope around the result 1.
 
 In the code, an `operation` is an entry of the history: it is `known` if it got a reply, and its
-`answer` is an *echo* if that only repeats the argument. MISSING stands for a field that the log
+`answer` is an echo if that only repeats the argument. MISSING stands for a field that the log
 lacks, and None for JSON's null. An `action` is normally one that `_adapt` has made. A logged value
-becomes a *pattern*, which keeps its JSON in `plain`, since "a" may stand for a string or a model
+becomes a pattern, which keeps its JSON in `plain`, since "a" may stand for a string or a model
 value. `machine.reader` matches such patterns with the module's values, and its `find_named` looks
 up strings and model values by their names.
 """
@@ -77,7 +77,7 @@ RESULT_HINT = "give the action a parameter `result`, or let it set a variable `r
 class Operation(NamedTuple):
     r"""The `origin` of an adapted action, which links it to the module's own action.
 
-    The `origin` of the module's own action is in turn a list of *routes*: the places where `Next`
+    The `origin` of the module's own action is in turn a list of routes: the places where `Next`
     uses it. For `\E v \in Value : Push(v)` and `Push(item)`, the route's `arguments` map "item" to
     the term `v`, and its `binders` map that term to `Value`.
     """

@@ -1,6 +1,6 @@
 """Runs `prove --unbounded`: a proof by induction for all sizes of the sorts and parameters.
 
-The *queries*, one for each action and property, are quantified formulas (smt/unbounded/). The
+The queries, one for each action and property, are quantified formulas (smt/unbounded/). The
 solver often proves a true one, but rarely finds a model of a false one. And the encoding
 over-approximates, so a model may be no real step.
 

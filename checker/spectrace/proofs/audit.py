@@ -5,7 +5,7 @@ with the reference interpreter, which searches breadth first and along random wa
 size is tested in several small instances, and encoding_audit.py also checks that its formulas allow
 real steps. A finding is an AuditError.
 
-The budget is in *units* of the interpreter's work, which a `Meter` counts, so the result does not
+The budget is in units of the interpreter's work, which a `Meter` counts, so the result does not
 depend on the speed of the machine.
 
 The claim is built from the request, not from the proof, so the audit also notices if a proof has

@@ -1,7 +1,7 @@
 """Loads a spec for `prove`, together with the lemma file beside it if that fits the proof.
 
 A `.lemmas` file strengthens the induction hypothesis. It may be written for another proof than the
-requested one: it may assume sizes that the instance does not have, or use *channel ghosts*,
+requested one: it may assume sizes that the instance does not have, or use channel ghosts,
 variables that record the order of messages and work only with `--unbounded`. Then it is left out.
 """
 

@@ -9,7 +9,7 @@ loop gets a cut point at its head. The step pauses there, with its locals in var
             total += i              if Pay.i < Pay.n: total += Pay.i, and Pay.i += 1
         send Paid                   else: send Paid, and reset the frame
 
-A state is *idle* if no step has paused. Only there can another action or a crash begin, and only
+A state is idle if no step has paused. Only there can another action or a crash begin, and only
 there are the invariants claimed. A step property compares the idle states before and after a step.
 Lemmas are claimed in all states, so the invariant of a loop is an ordinary lemma (but see
 `suspended`).

@@ -1,12 +1,12 @@
 """The state of a proof by induction: its settings, the solver's answers, and the verdict.
 
-induction.py and any_size.py fill it in, and report.py prints it. A *query* asks the solver whether
+induction.py and any_size.py fill it in, and report.py prints it. A query asks the solver whether
 something can happen, such as that an action breaks an invariant. Its status is "proved" if it
-cannot, or else "refuted" or "unknown". The *obligations* are the queries that must be proved. Two
+cannot, or else "refuted" or "unknown". The obligations are the queries that must be proved. Two
 other kinds only help: IMPLIED asks whether an invariant follows from the others, and POSSIBLE
 whether an action can be enabled.
 
-A refuted obligation gives a *counterexample to induction* (CTI), a step from a state that satisfies
+A refuted obligation gives a counterexample to induction (CTI), a step from a state that satisfies
 the hypotheses. It is a real counterexample only if that state is reachable.
 """
 

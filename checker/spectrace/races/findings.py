@@ -1,6 +1,6 @@
 """What a race test learns about the code across its schedules, above all what it cannot control.
 
-A race test runs calls in many interleavings (*schedules*), and switches threads at patched
+A race test runs calls in many interleavings (schedules), and switches threads at patched
 functions. Those report here, and runner.py draws the verdict from it. A *limit*, such as the use of
 `mmap`, is something that cannot be scheduled, and makes the test inconclusive. An entry of
 `not_checked` is a smaller gap, with which a pass still says something.

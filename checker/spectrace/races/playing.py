@@ -1,6 +1,6 @@
 """Records the calls of one schedule of a race test, and has them judged against the spec.
 
-A *scenario* says which calls each thread makes, and a *schedule* how the threads interleave. A
+A *scenario* says which calls each thread makes, and a schedule how the threads interleave. A
 `Run` plays one such pair on a new instance of the driver. It is the part that does not depend on
 how the calls are made; threads.py and async_calls.py add that.
 
@@ -8,7 +8,7 @@ The time of a call is a pair of positions among the events of the schedule. If o
 another begins, the order that judge.py looks for must keep them so. A web request that is still
 served after its response counts as ended with that response, unless the driver does more.
 
-A call *aborts* if it raises one of the driver's `aborts`, such as a serialisation failure. It must
+A call aborts if it raises one of the driver's `aborts`, such as a serialisation failure. It must
 then have had no effect. Any other exception is a failure.
 
 A subclass's `_play` calls `_set_up`, then `_begin` and `_end` around each call, and last `_judge`.

@@ -8,12 +8,12 @@ So the events inside a library are *folded* into the line of the application tha
 further steps on one line are merged. Of a long *stretch*, in which one thread runs without a
 switch, the middle is left out.
 
-An `Event` (schedules.py) is something that a thread does in a schedule. The *application* is the
+An `Event` (schedules.py) is something that a thread does in a schedule. The application is the
 user's own code. Events differ in how they say where they happen:
 
     a lock, a traced line    `place` is its file and line, which may be in a library
-    a *statement*            an SQL statement or other I/O. It has no `place`; `text` is the SQL.
-    a *request*              a web request that the test sends. It has no `place` either.
+    a statement            an SQL statement or other I/O. It has no `place`; `text` is the SQL.
+    a request              a web request that the test sends. It has no `place` either.
 
 The `origin` of an event is the stack of the application's lines that led to it, outermost first.
 """

@@ -1,7 +1,7 @@
 """The main loop of `drive --threads`: plays saved failures, then random schedules, until one fails.
 
-A *scenario* says which calls each thread makes, and a *schedule* how the threads interleave.
-Threads can *switch* only at certain *sites*: locks, database calls, and the lines of the modules in
+A scenario says which calls each thread makes, and a schedule how the threads interleave.
+Threads can switch only at certain *sites*: locks, database calls, and the lines of the modules in
 the driver's `switch_in` or else the accesses to memory that conflict.
 
 Each scenario is drawn from the spec's state graph and played with a few random
@@ -9,7 +9,7 @@ schedules (searching.py), each of which gives a `Run`. That ends in one of three
 
     passed     `run.order` is a sequence of the spec's steps that explains the calls
     failed     `run.error` is set
-    neither    both are None: the calls broke a precondition, or met a *limit*, which is something
+    neither    both are None: the calls broke a precondition, or met a limit, which is something
                that the scheduler cannot control, and which may have caused the error
 
 A failure is saved, shrunk and reported. Saved ones come first in the next test, so that a rare race

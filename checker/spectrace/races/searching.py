@@ -1,9 +1,9 @@
 """Plays the schedules of a race test, and tells bugs from failures that have another cause.
 
 A race test calls the user's code from several threads, under a scheduler that lets one run at a
-time and skips sleeps by moving the clocks ahead. A *scenario* says which calls each thread makes:
-the first `prefix` calls one after another, and the rest concurrently. A *schedule* says how the
-threads interleave, by deciding each *choice* of the thread that runs next. A `Run` is the outcome
+time and skips sleeps by moving the clocks ahead. A scenario says which calls each thread makes:
+the first `prefix` calls one after another, and the rest concurrently. A schedule says how the
+threads interleave, by deciding each choice of the thread that runs next. A `Run` is the outcome
 of playing both. It has an `error`, or an `order` of the calls in which the spec explains them.
 
 The runner, the shrinker and the systematic search all play through one `Searcher`, which installs

@@ -1,14 +1,14 @@
 """`spectrace tlc -dump`: the states of a search in TLC's text format, or its graph in TLC's DOT.
 
 A search stores no transitions, so it is repeated afterwards. The `Repetition` (transitions.py)
-yields each state with its outgoing steps. It gives a state as a *node*, a sequence with a *token*
+yields each state with its outgoing steps. It gives a state as a node, a sequence with a token
 for each variable's value, and a step's action and arguments as a token too. Equal values have equal
 tokens, so the text of a value that recurs is made only once for a batch of states.
 
-States are numbered from 1 in the order of the search, where TLC has fingerprints. A step is *cut*
+States are numbered from 1 in the order of the search, where TLC has fingerprints. A step is cut
 if a constraint of the configuration excludes it. `-dump dot,constrained` shows those too.
 
-A *source* is a state whose steps are listed, and its *level* is its depth, from 1. A state's *key*
+A source is a state whose steps are listed, and its level is its depth, from 1. A state's key
 identifies it in the search, so states that a symmetry or view merges have the same one.
 `dump.options` is None for the text format, and otherwise has the words after `dot`, such as
 "colorize". In the graph's text, "node" has DOT's meaning.

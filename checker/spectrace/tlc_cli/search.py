@@ -220,7 +220,7 @@ class Search:
         """Returns the violations for `-continue`, and the limit that has ended their search, if
         any.
 
-        Machine code is used if the model is *repeatable* (it depends on neither chance nor the
+        Machine code is used if the model is repeatable (it depends on neither chance nor the
         registers of `TLCSet`), takes the interpreter too long, and can be compiled. Otherwise the
         interpreter runs, and a warning names the operator to blame if that is slow.
         """

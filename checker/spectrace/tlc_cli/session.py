@@ -2,8 +2,8 @@
 
 search.py and simulation.py each work with one `Session`. It loads the model with TLC's messages,
 and keeps the spec's own output (from `Print`) in the right order among those. At the end it writes
-the failure, or why the run was cut short. It also warns of *omissions*, the parts of the spec or of
-its states that were not checked, unless the configuration declares them as *intended*.
+the failure, or why the run was cut short. It also warns of omissions, the parts of the spec or of
+its states that were not checked, unless the configuration declares them as intended.
 
 The spec's output goes from `_print` into `_batch`, which is flushed before each of TLC's messages.
 At the start of a run, callers set `held` to a list, which collects the output instead until

@@ -4,7 +4,7 @@ The instance that nodes run does not know what has become of connections, and ma
 with the number 0. `Connections` keeps that beside it, for the `Follower`. It gives each message its
 number, and raises ForbiddenStep at anything that the rules exclude.
 
-A simulation records each break and what it loses, so it is followed *exactly*. No real node knows
+A simulation records each break and what it loses, so it is followed exactly. No real node knows
 either. There, a break is inferred from the first `on disconnect`, and the messages that its
 receiver has not handled by then are the lost ones. A restart records the numbers of its new
 connections (../runtime/node/connections.py). A refusal is taken as true, since a node that was

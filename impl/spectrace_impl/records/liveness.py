@@ -1,7 +1,7 @@
 """Follows the liveness properties of a spec along a run, for a recovery or a record to report.
 
 A finite run cannot refute `forall c: Client. asked[c] leads_to served[c]`. But it leaves
-*obligations*: the clients that have asked, and have not been served since. A state in which Q is
+obligations: the clients that have asked, and have not been served since. A state in which Q is
 true meets them. One in which it is false opens them:
 
     P leads_to Q                                if P is true

@@ -9,7 +9,7 @@ headers. Three signs show that steps are missing:
     a vector clock     of another node has heard of a later step than the node's record has
 
 If no later line depends on the missing ones, the rest is a whole run that ends early. Otherwise
-there is a *gap*: nothing is known about the node from its last recorded step until its restart.
+there is a gap: nothing is known about the node from its last recorded step until its restart.
 The header then gets `part`, and in `gaps` the node's own clock at that step.
 """
 

@@ -7,8 +7,8 @@ the verdict, the coverage of the spec, and a list of what an acceptance does not
 
 A record uses the spec's own names, so it needs no binding (a file that maps log lines to steps).
 
-The first line is the *header*, which describes the run (header.py). Its `part` is true if the
-record lacks earlier steps (pieces.py). Clients may be served in two ways: by the key-value *store*
+The first line is the header, which describes the run (header.py). Its `part` is true if the
+record lacks earlier steps (pieces.py). Clients may be served in two ways: by the key-value store
 on top of a consensus spec (`replay.clients`), or by the spec's *own requests*, which its settings
 file declares (`replay.own_requests`, else None). `replay.follower` takes the steps in the spec.
 """

@@ -1,6 +1,6 @@
 """Checks that the requests of clients in a cluster run, and their replies, are linearizable.
 
-The settings of a spec can name an *object*: a sequential spec, as in `object = "register"`, whose
+The settings of a spec can name an object: a sequential spec, as in `object = "register"`, whose
 actions are named like the requests. The simulator and the validation of records collect the
 requests in a `History`. At the end, it is written to a temporary file for the checker behind
 `spectrace linearizable`. A refused request has had no effect, and is left out. One without a reply

@@ -2,7 +2,7 @@
 
 A run that finds nothing says little if an action was never taken, or no message was ever lost. So
 its result has a `NotChecked` entry for each such item, with a reason and a remedy. An entry is
-*intended* if the omission follows from the user's own choice, such as a run without clients.
+intended if the omission follows from the user's own choice, such as a run without clients.
 
 A node tries each action that receives no message (a *spontaneous* one) on a timer, or when a client
 requests it. The timers come from the spec's settings file, NAME.run.toml.

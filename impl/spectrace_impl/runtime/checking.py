@@ -1,7 +1,7 @@
 """Checks the run of a real cluster against its spec, after the nodes have stopped.
 
 A real node sees only its own variables, so no property is evaluated while it runs. But it writes a
-*record*, a log of its steps. At the end of `spectrace run`, the records are merged and checked by
+record, a log of its steps. At the end of `spectrace run`, the records are merged and checked by
 the code of `spectrace validate`. If that is not possible or is interrupted, the result lists the
 properties as not checked.
 """

@@ -2,16 +2,16 @@
 
 `run_cluster` prepares the cluster's folder (folder.py), starts an operating system process for each
 node, and waits until the time is up. It then stops them, and checks the logs of their steps, the
-*records*, against the spec (checking.py).
+records, against the spec (checking.py).
 
 A node that was killed is started again. A node with a disk error stays down; the others continue. A
-*spec fault*, which is an evaluation error in the spec, ends the run. The *plan* (`ClusterPlan`) is
+spec fault, which is an evaluation error in the spec, ends the run. The plan (`ClusterPlan`) is
 the spec prepared for running, and the keys of its `addresses` are the names of the nodes.
 
 With `--node` (`options.only`), only some nodes run here, from a folder that was written before and
 copied to each machine. Their records alone cannot be checked.
 
-Each node prints *reports* for the `Supervisor`, one JSON object a line. A key tells their kind:
+Each node prints reports for the `Supervisor`, one JSON object a line. A key tells their kind:
 
     listening   it is up, and `started` counts its starts
     leads       whether it is the leader, after that has changed

@@ -1,7 +1,7 @@
 """The rules of recovery that `run --simulate` and `drive --code-leads` share.
 
 While faults go on, they excuse any silence. So, as in TigerBeetle's simulator, they end, and the
-cluster then has *goals*, which depend on the clients that its settings declare:
+cluster then has goals, which depend on the clients that its settings declare:
 
     the store       a new command is executed; then each replica catches up
     own requests    each kind is answered again, by each node that has taken it before
@@ -9,7 +9,7 @@ cluster then has *goals*, which depend on the clients that its settings declare:
 
 The liveness properties of the spec are goals too (judging.py).
 
-It is a *stall* if no goal comes nearer for a time that is long compared with the timers.
+It is a stall if no goal comes nearer for a time that is long compared with the timers.
 simulation/recovery.py applies this to simulated nodes, and observed_goals.py to the user's code.
 """
 

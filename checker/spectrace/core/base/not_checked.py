@@ -1,7 +1,7 @@
 """Lists what a user has supplied and a verdict does not cover, so that no pass claims too much.
 
 Examples are an action that never happens, and a field of a log that no rule reads. Each becomes a
-`NotChecked` *entry* of the result, and a line "not checked: …" of its report.
+`NotChecked` entry of the result, and a line "not checked: …" of its report.
 
 Its `Weight` says what it does to a pass, and `list_blocking` is that rule. Code that treats some
 entries specially goes by their `Cause`, and never by their text.
@@ -9,7 +9,7 @@ entries specially goes by their `Cause`, and never by their text.
 A command enters everything that it was given in an `Account`, and marks what it has demonstrably
 used. The rest is the result's `not_checked`. So code that forgets an item reports it.
 
-A *declaration* such as `not_checked "action Reset"` makes an entry intended. A bare kind
+A declaration such as `not_checked "action Reset"` makes an entry intended. A bare kind
 (`"action"`) or a wildcard (`"action Re*"`) also covers entries that its author has never seen, so
 the report says how many.
 """

@@ -1,6 +1,6 @@
 """The kinds of files that spectrace writes, and how each is recognised by its content.
 
-A report is recognised by a *signature*, a pattern that only our own files match. A text that people
+A report is recognised by a signature, a pattern that only our own files match. A text that people
 go on to edit ends with a *seal*, a comment with its kind and its checksum. Neither depends on a
 name, a time or a record elsewhere, so both hold on any machine.
 """

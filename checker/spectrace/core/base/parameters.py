@@ -1,7 +1,7 @@
 """Reads the parameters of a function without `inspect`, whose import would slow down every command.
 
 arguments.py needs them to validate each call of a library function. Several of these functions
-share a *group* of keywords, which is written `**keywords: Unpack[T]` for a TypedDict `T`.
+share a group of keywords, which is written `**keywords: Unpack[T]` for a TypedDict `T`.
 """
 
 from __future__ import annotations

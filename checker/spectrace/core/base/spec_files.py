@@ -6,7 +6,7 @@ PROTOCOL if both names are the same, else PROTOCOL/NAME.
 
 Specs end in `.spec` or `.spectrace`. Files of PyInstaller and RPM end in `.spec`, too, so in a
 folder only those with a line such as `protocol NAME` are specs. A TLA+ module owns the `.cfg` files
-beside it whose names begin with its own. A *lemma file*, `NAME.lemmas`, has the extra invariants
+beside it whose names begin with its own. A lemma file, `NAME.lemmas`, has the extra invariants
 for the proof of the spec beside it.
 
 `check --follow` checks again whenever an input changes, and `mcp` limits what may be read. So each

@@ -1,6 +1,6 @@
 """Runs random walks beside a long search of `check`, to find bugs that lie too deep for it.
 
-A breadth-first search may never reach a failure that takes a hundred steps, while a *swarm* (random
+A breadth-first search may never reach a failure that takes a hundred steps, while a swarm (random
 walks that vary the weights of the actions) may find it in seconds. The walks run in a process of
 their own. They reach larger values than the search, so they need their own state layout and machine
 code; and there they cannot disturb its results.

@@ -2,7 +2,7 @@ r"""Writes the results of `spectrace test` for CI: JUnit XML, SARIF and GitHub a
 
 The input is a `Case` for each tested instance of a spec (testing.py). Besides failures, the
 reports list what a passing result has not checked, unless the user has declared that as
-*intended*. With `strict`, these entries are errors.
+intended. With `strict`, these entries are errors.
 
 Texts and names come from specs and from the file system, so they are escaped for each format, and
 characters that no format allows are written as escapes (`\x1b`). Paths are relative to the
@@ -34,7 +34,7 @@ MAX_ANNOTATION = 30_000  # characters of an annotation; GitHub drops what is lon
 # GitHub shows this many results of a SARIF log and steps of each, and rejects one with many more.
 MAX_RESULTS = 5_000
 MAX_STEPS = 1_000
-# A *rule* is SARIF's name for a kind of finding. The other two statuses of a case, "ok" and
+# A rule is SARIF's name for a kind of finding. The other two statuses of a case, "ok" and
 # "skipped", are no findings.
 OUTCOMES = {  # status of a case → the id, level and description of its rule
     "FAIL": ("unexpected", "error", "An instance is not as the spec expects"),

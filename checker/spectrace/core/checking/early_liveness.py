@@ -4,7 +4,7 @@ Liveness is normally checked on the complete state graph, so a search that never
 nothing about it. But a lasso that violates a property often lies among the first states, and is
 then a counterexample for the whole model too.
 
-So from the progress callback of the search, a *check* runs now and then on the first 2,000 states,
+So from the progress callback of the search, a check runs now and then on the first 2,000 states,
 then on 10,000, and so on, as long as that stays within its share of the time. Each check searches
 these states again, with one thread, and looks for a fair cycle among them. So it cannot disturb the
 search, and it does not matter how that stores or merges its states. The clock decides when a check

@@ -11,7 +11,7 @@ search runs in a portfolio with two other methods, whose failures become its con
 - `find_lasso` looks for a counterexample to liveness among the first states (early_liveness.py).
 - `run_swarm` takes random walks in another process (background_walks.py).
 
-The reference interpreter confirms every failure that machine code finds, and *audits* a `holds` by
+The reference interpreter confirms every failure that machine code finds, and audits a `holds` by
 trying to refute it.
 """
 

@@ -1,6 +1,6 @@
 """`spectrace scenario`: are these steps possible, in this order?
 
-A *scenario* is a list of steps as traces print them, such as `RM1: Prepare`, with `...` for any
+A scenario is a list of steps as traces print them, such as `RM1: Prepare`, with `...` for any
 steps in between. The user passes one, perhaps by pasting a printed trace, or the spec declares some
 as possible or impossible. An outcome is `expected` if it is the declared one. A line `expect EXPR`
 is a condition on the state at that point.

@@ -1,6 +1,6 @@
 """Loads the spec of `spectrace explore` again when one of its files is edited.
 
-Each edit makes a new *version*. Choices are indices into lists of steps, so in another version they
+Each edit makes a new version. Choices are indices into lists of steps, so in another version they
 mean other steps. A trace is therefore carried over by its labels.
 """
 

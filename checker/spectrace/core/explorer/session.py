@@ -6,7 +6,7 @@ answers where a state has millions of steps.
 
 Two objects hide whether the spec is a `.spec` or TLA+. The *machine* lists initial states and
 steps, and evaluates properties. The *presenter* makes all text, and converts states between the
-machine's form and the *exported* one, which a `Trace` holds. Both take the *level* of a state, its
+machine's form and the *exported* one, which a `Trace` holds. Both take the level of a state, its
 position in the trace from 1, so the current state has the level `len(self) + 1`.
 
 A *move* is an enabled step with its description. ITF is the JSON trace format of Apalache and

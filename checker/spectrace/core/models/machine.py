@@ -11,7 +11,7 @@ each works for both languages. spec/machine.py and tla/machine.py implement it.
         ...
 
 Values and types are those of the language; other code only compares them and passes them on.
-A *level* is the position of a state in its trace, from 1, which TLA+ specs can read. Nothing here
+A level is the position of a state in its trace, from 1, which TLA+ specs can read. Nothing here
 makes text: that is the job of a `Presenter`.
 """
 

@@ -12,7 +12,7 @@ A state has three forms:
                     that a step beyond the bound could not store in its variable is put there
     named           what the library returns to its caller, with identities by their names
 
-A *level* is the position of a state in its trace, from 1.
+A level is the position of a state in its trace, from 1.
 """
 
 from __future__ import annotations

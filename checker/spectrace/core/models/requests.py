@@ -1,10 +1,10 @@
 """The interface for checking an implementation's replies to clients against a spec.
 
-A spec has actions, but no clients. The *settings* beside it, `NAME.run.toml`, declare the requests
+A spec has actions, but no clients. The settings beside it, `NAME.run.toml`, declare the requests
 that a client can make: which action a request causes, at which step it is over, and what the reply
 is. Drivers (which test running code) and bindings (which map a log to a spec) use the types here to
 follow the open requests along with the steps. As they may not know the spec's state exactly, they
-keep an `OpenCalls` with each *candidate* state.
+keep an `OpenCalls` with each candidate state.
 
 A *call* is one request of a client at one node. It passes through up to three stages:
 

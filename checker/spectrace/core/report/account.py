@@ -1,7 +1,7 @@
 """Lists what a search or random walks have left unchecked, for the "not checked" part of a report.
 
 `holds` would mislead if, say, an action was never taken, a bound cut off states, or the instance
-leaves out a property. Each of these is an *entry*, a `NotChecked` with a reason and a remedy.
+leaves out a property. Each of these is an entry, a `NotChecked` with a reason and a remedy.
 `list_omitted_properties` decides for every command which properties a verdict leaves out: those
 that the spec has, minus those that were checked.
 

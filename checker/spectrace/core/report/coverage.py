@@ -1,7 +1,7 @@
 """Reports which actions, handlers and branches of a spec were exercised by real code.
 
 A test, a monitor or a log can agree with a spec and yet never reach parts of it. Those parts, the
-*gaps*, are listed in the report, and marked on a page with the spec's source.
+gaps, are listed in the report, and marked on a page with the spec's source.
     coverage = SpecCoverage(instance)
     coverage.record(action, state_before, dict(step.binders), step.received)
     print(coverage.never_taken)  # ['Expire', 'Pay, line 17: status[o] := refunded']

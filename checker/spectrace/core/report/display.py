@@ -7,7 +7,7 @@ Messages appear where they are sent and received.
 
 A step's `binders` are the values of its parameters and choices, by names that the checker has made
 unique; `base_name` restores the user's. `chosen` has the same values by the user's names. Among
-them, `self` is the process that takes the step. A *kind* of process is a declaration such as `RM`.
+them, `self` is the process that takes the step. A kind of process is a declaration such as `RM`.
 A `single` kind, such as `TM`, has one process and no identities, so its `ident` is None.
 """
 

@@ -1,7 +1,7 @@
 """Reports on the sizes that a spec leaves open: how large they became, and which keep growing.
 
 A spec need not bound a number, a collection or the network. The native engine packs states into
-words, so it guesses a *capacity* for each such value, and enlarges it when it is exceeded. Results
+words, so it guesses a capacity for each such value, and enlarges it when it is exceeded. Results
 know these capacities only by internal names. This module maps them back to the user's variables,
 for the report (`log 7`, `count 0..12`), and for the hint to add a `bound` when a search does not
 end.

@@ -4,9 +4,9 @@ The text has a title, the verdict with its scope, and then any counterexample wi
 A failure is repeated in the last line as `file:line: verdict`, which editors can follow. The
 verdict is always the second line, since programs read it there.
 
-A verdict may cover less than the user thinks. A bound cuts off states, a *view* merges those that
+A verdict may cover less than the user thinks. A bound cuts off states, a view merges those that
 agree on some expressions, and random walks only sample. `not_checked` lists such gaps; one is
-*intended* if the user has asked for it or declared it.
+intended if the user has asked for it or declared it.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Widening: repeats a search with larger capacities until nothing overflows.
 
 The native engine packs states into a fixed number of bits, but a spec may leave sizes out, as in
-`log: seq[Entry]` or `count: int`. Each such size gets a guessed limit, its *capacity*. A value that
+`log: seq[Entry]` or `count: int`. Each such size gets a guessed limit, its capacity. A value that
 does not fit ends the search with an overflow. That is no error of the spec, so an instance with
 larger capacities is made from the model (spec/instantiate/bind.py), and searched again.
 `explore_with_widening` is that loop.
@@ -19,7 +19,7 @@ Nothing is carried over if the old and new states do not fit in memory together;
 or with `--reduce`; if a set overflows that had no capacity; or when capacities shrink after the
 trial, as they may be too small for intermediate values of earlier steps.
 
-In the code, capacities and *needs*, the sizes that values really take, are dicts by name. A name is
+In the code, capacities and needs, the sizes that values really take, are dicts by name. A name is
 usually the place of the type in the source, and an `int` has a capacity for each end:
 
     {"raft.spec:12:10": 16, "least raft.spec:14:9": -64, "most raft.spec:14:9": 63}
@@ -30,7 +30,7 @@ a recursive definition calls itself is a capacity too (`Instance.depths`).
 
 A `Result` has two such dicts. `needed` has the largest sizes in the stored states. `growing` has
 those that were still growing when a limit ended the search; after an overflow in an initial value
-or in an *abstract spec*, one that this spec refines, it has the needs of that value instead.
+or in an abstract spec, one that this spec refines, it has the needs of that value instead.
 """
 
 from __future__ import annotations
@@ -83,7 +83,7 @@ MAX_MAGNITUDE = 1 << 62  # likewise for the magnitude of a number
 MAX_CLOSES = 100  # likewise for the connections of a spec that closes them, without a `bound`
 # limits of the first search, whose generous capacities are only a guess
 TRIAL = Limits(max_states=1 << 15, max_memory=1 << 28)
-# The trial's limit for a spec with a *view*, a list of expressions that alone tell states apart.
+# The trial's limit for a spec with a view, a list of expressions that alone tell states apart.
 # Counts of states then depend on the capacities, and so on this number, which must not change.
 VIEW_TRIAL_STATES = 1 << 17
 # A trial that is nearly finished may take this many times its states, which is about as costly as

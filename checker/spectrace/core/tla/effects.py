@@ -1,7 +1,7 @@
 """Decides which temporal properties can be checked exactly in a model that has side effects.
 
 An *effect* is a call of an operator whose value or output is not a function of the state, such as
-`PrintT`, `RandomElement`, or `TLCGet` and `TLCSet`, which read and write TLC's global *registers*.
+`PrintT`, `RandomElement`, or `TLCGet` and `TLCSet`, which read and write TLC's global registers.
 It is a term of the kind EFFECT, whose `data` is the name, as in "TLC!PrintT".
 
 A temporal check evaluates steps and formulas again, in another order than the search, so an effect

@@ -1,6 +1,6 @@
 r"""Recognises the temporal properties of TLA+ that a finite path violates, with their quantifiers.
 
-Such a *safety* property is violated exactly if a behaviour has one of its *bad prefixes*. That of
+Such a safety property is violated exactly if a behaviour has one of its bad prefixes. That of
 `\A n \in Node : [](P(n) => []Q(n))` is
 
     \E n \in Node : TRUE /\ <>(P(n) /\ <>~Q(n))

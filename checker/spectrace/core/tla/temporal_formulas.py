@@ -1,6 +1,6 @@
 r"""Translates the temporal terms of a TLA+ model to formulas over atoms (base/temporal/).
 
-An *atom* is a largest subterm without temporal operators: a state predicate, or an action. The
+An atom is a largest subterm without temporal operators: a state predicate, or an action. The
 engines evaluate atoms, and the tableau sees only their numbers. Quantifiers around temporal
 formulas are expanded, so `\A n \in {1, 2} : <>done[n]` becomes `<>a0 /\ <>a1`.
 

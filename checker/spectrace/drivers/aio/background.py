@@ -5,7 +5,7 @@ fail the test too, and so has a coroutine that is never awaited. Python only pri
 hooks that all threads share. `_install_hooks` wraps those, and the functions that start threads and
 jobs, while any run is active.
 
-But a test must answer only for its own errors, and name the *behaviour* that has caused one: a
+But a test must answer only for its own errors, and name the behaviour that has caused one: a
 sequence of steps on fresh objects of the code. So each behaviour has a `Scope`, which a
 thread-local variable points to. A thread inherits the scope of the code that has started it, and
 everything else belongs to the thread in which it happens. `Background` has the scopes of one run.
@@ -14,7 +14,7 @@ A thread that no run has started may still work for the code, so its exception f
 Two situations are less clear:
 
 - The exception of a job stays in its future, where the code may read it in a later step, or the
-  behaviour may end first. So it is a failure only if the code never reads one of its *kind*, which
+  behaviour may end first. So it is a failure only if the code never reads one of its kind, which
   is the step that started the job together with the class of the exception.
 - The garbage collector runs finalizers in any thread. Their errors are failures only if no foreign
   thread can have made the garbage, and otherwise warnings.

@@ -7,7 +7,7 @@ commit that many. Then the liveness properties of the spec have to be satisfied.
 A network that may lose messages loses those in transit. From then on, messages arrive in order, and
 random actions, which here include requests and timers, come only when none waits. Needless
 time-outs may keep a slow follower from ever catching up, so after a while each kind of action is
-avoided in turn. The code has *stalled* if no goal comes nearer in any of these turns, nor in a
+avoided in turn. The code has stalled if no goal comes nearer in any of these turns, nor in a
 time that is long compared with its timers. Code that reads the clock gets many more timers.
 
 Where the test itself may be to blame, as with a bound that stops all elections, the recovery is

@@ -1,6 +1,6 @@
 """Lets `drive --replay` take the steps that `spectrace run` has recorded, in the user's own code.
 
-`run` executes a spec as a real service, and can write its steps to a *record*. That run has its own
+`run` executes a spec as a real service, and can write its steps to a record. That run has its own
 sizes and faults, which no instance of the spec need have. So `DrivenRecord` presents the spec with
 those, and takes its steps from a machine that follows the record.
 """

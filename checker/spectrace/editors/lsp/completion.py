@@ -2,7 +2,7 @@
 
 The cursor's line often does not parse, so it is analysed by its words: after `send` come messages,
 after `forall x:` types, after a dot fields, and so on. The enclosing blocks are found by their
-indentation. Names and types come from the document's *reading*, which is what the parser and the
+indentation. Names and types come from the document's reading, which is what the parser and the
 type checker have made of the text, in spite of its errors.
 
 A `Place` is the editor's position, counted from 0, whereas the parser's lines and columns, and

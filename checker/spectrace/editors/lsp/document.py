@@ -1,7 +1,7 @@
 """A `.spec` file in the language server: its text, its errors, and where its names are declared.
 
 A `Document` analyses one version of the text, for hovers, renaming and the other features. Its
-*reading* is what the parser and the type checker have made of it: the syntax tree, the resolved
+reading is what the parser and the type checker have made of it: the syntax tree, the resolved
 names and the model. That exists even if the text has errors, as it mostly has while the user types.
 
 A name is identified by its `Span`, in the parser's lines and columns. A `Place` is a position as

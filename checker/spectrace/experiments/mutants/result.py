@@ -1,7 +1,7 @@
 """The result of `spectrace weaken`, as text and as JSON.
 
-`weaken` is mutation testing: it makes one small *change* to the spec at a time, and model checks
-the result. The outcome of each, a *trial*, has one of four verdicts:
+`weaken` is mutation testing: it makes one small change to the spec at a time, and model checks
+the result. The outcome of each, a trial, has one of four verdicts:
 
     noticed     a property fails, or with --all-instances a declared count (COUNTS) is off
     unnoticed   all properties hold, but the states or steps differ: a property may be missing
@@ -10,7 +10,7 @@ the result. The outcome of each, a *trial*, has one of four verdicts:
 
 The report lists the unnoticed changes, first those that allow new steps, as these may
 hide bugs, and then a few of those that only remove steps. It ends with the number of
-changes that each property notices. One that notices none is *idle*, and may be a tautology.
+changes that each property notices. One that notices none is idle, and may be a tautology.
 """
 
 from __future__ import annotations

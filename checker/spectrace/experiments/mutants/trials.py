@@ -2,13 +2,13 @@
 
 This is what `spectrace weaken` does on one instance, that is, one finite configuration of a spec.
 
-A *mutant* is the spec with one small change. It is *noticed* if a property, a scenario or an
+A mutant is the spec with one small change. It is *noticed* if a property, a scenario or an
 assumption fails, or if it has a deadlock or an evaluation error. If not, its states and steps are
 compared with the original's. Without a difference it is the *same*, as when a `require` is removed
 that other guards imply. Otherwise it is *unnoticed*: the spec may lack a property, and a shortest
 trace to a new state, if there is one, shows what it then allows.
 
-A mutant is normally a *variant* (variants.py), which shares the original's layout of states. One
+A mutant is normally a variant (variants.py), which shares the original's layout of states. One
 that needs another layout is explored by itself, and its states are not compared.
 """
 

@@ -1,8 +1,8 @@
 """`spectrace.sweep`: many runs over sizes, parameters, faults and seeds.
 
-A sweep file is expanded into a *plan* (plan.py): a set of *runs*, each one execution of a command
-such as `check`, under a *key* that hashes its arguments and the text of its spec. `run_plan` looks
-the keys up in the *store*, a SQLite file with a row for each finished run. It executes only the
+A sweep file is expanded into a plan (plan.py): a set of runs, each one execution of a command
+such as `check`, under a key that hashes its arguments and the text of its spec. `run_plan` looks
+the keys up in the store, a SQLite file with a row for each finished run. It executes only the
 missing runs, in local processes or on a Ray cluster, and stores each as it finishes. So an
 interrupted or extended sweep does not repeat work.
 

@@ -3,7 +3,7 @@
 A sweep runs a command over ranges of arguments. Each run gives a `Row`, a dict of its arguments,
 its verdict and its measured numbers. A `Figure` describes such a number (its label and unit), and
 is not matplotlib's class, which is called a canvas here. A `Plot` is a [[plot]] table of the
-sweep's file, and names columns of the rows. Each point shows one *cell* (cells.py), and series.py
+sweep's file, and names columns of the rows. Each point shows one cell (cells.py), and series.py
 says which line it belongs to. There are three layouts:
 
 - Lines or bars show the columns `y` over the column `x`, with error bars.

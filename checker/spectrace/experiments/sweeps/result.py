@@ -1,9 +1,9 @@
 """The result of `spectrace sweep`: its rows, and the tables, plots and files derived from them.
 
-A sweep executes a command such as `check` for many combinations of arguments, which its *plan*
-lists. Each execution is a *run*, and gives a *row*: a dict of its arguments, its verdict, its
+A sweep executes a command such as `check` for many combinations of arguments, which its plan
+lists. Each execution is a run, and gives a row: a dict of its arguments, its verdict, its
 measurements, and the command line that repeats it (`repeated_by`). Rows of earlier sweeps are
-reused from a SQLite *store*. table.py, plots.py and page.py do the formatting.
+reused from a SQLite store. table.py, plots.py and page.py do the formatting.
 """
 
 from __future__ import annotations

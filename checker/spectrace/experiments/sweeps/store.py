@@ -2,7 +2,7 @@
 
 A run is one execution of a command such as `check`. Its key hashes its arguments and the text of
 its spec, so a sweep that was interrupted or extended executes only the runs that are missing.
-`is_done` says when a stored row is out of date nevertheless. The measured numbers (*figures*)
+`is_done` says when a stored row is out of date nevertheless. The measured numbers (figures)
 depend on the command, and so share one JSON column.
 
 The table `specs` has the texts of the specs by their hashes, and names those that are shipped. So

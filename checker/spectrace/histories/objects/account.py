@@ -7,9 +7,9 @@ what the user meant. So it is listed in the result's `not_checked`, with a line 
 
 A field needs no entry if it is blank, or only repeats what was read, such as the key or the client.
 The same is asked of whole arguments and results, and of the fields inside arguments and
-*envelopes*: objects around a result, such as `{"value": 1, "revision": 7}`.
+envelopes: objects around a result, such as `{"value": 1, "revision": 7}`.
 
-The *object* is what the clients call, such as a register. It is built in, or given by a spec with
+The object is what the clients call, such as a register. It is built in, or given by a spec with
 an action for each operation. This module runs after the check, and reads in each `ClientOperation`:
 
     f, title       its name, and that name as the log writes it

@@ -3,9 +3,9 @@
 Any history of clients' calls and replies is linearizable once enough of it is dropped, overlaps or
 is never read.
 
-There are three degrees. A history is *vacuous* if any results would pass, as when no outcome is
+There are three degrees. A history is vacuous if any results would pass, as when no outcome is
 known; then it is not accepted. A *doubt* is an entry in the result's `not_checked` beside an
-acceptance, as for a key that is written but never read afterwards. A *hint* goes with a rejection,
+acceptance, as for a key that is written but never read afterwards. A hint goes with a rejection,
 and names what may be a mistake in the log, such as two spellings of one value.
 
 An operation has a name `f`, an argument `given`, a result `answer`, and the times `call` and `ret`.
@@ -13,7 +13,7 @@ It is `known` if it surely took effect, unlike one that timed out. `history.oper
 `call`, and lacks the failed ones, which are in `history.aborted`.
 
 `possible_actions(f)` gives the normalised name of an operation and its synonyms. A transaction has
-the `kind` "txn", and consists of Jepsen's *micro-operations*, such as `["r", key, value]`, which
+the `kind` "txn", and consists of Jepsen's micro-operations, such as `["r", key, value]`, which
 `from_micro_operations` parses into `steps`. It returns None for any other value.
 """
 

@@ -1,7 +1,7 @@
 """Handles replies in a history that look like failures, but may be results.
 
 `spectrace linearizable` checks a log of clients' calls and replies. Each operation has an
-*outcome*: "ok", "fail" (no effect) or "info" (unknown). Unless it is "ok", the reply is *dropped*:
+outcome: "ok", "fail" (no effect) or "info" (unknown). Unless it is "ok", the reply is dropped:
 it is not compared with what the object would return. A `get` that answers 404 has an unknown
 outcome by convention, and yet may be the only sign of a lost write. So this module does three
 things:
@@ -14,13 +14,13 @@ things:
 
 Of an operation, `f` is the name, `at` the line of the call, and `done` the line of the reply.
 `answer` is its result, which is `explicit` if it came from a field for results. It is `known` if
-its outcome is "ok", and `failed` if that is "fail". A *span* is an operation with its times. A
-*query* is one of the QUERIES or a synonym, such as `get`; all other operations are *updates*.
+its outcome is "ok", and `failed` if that is "fail". A span is an operation with its times. A
+query is one of the QUERIES or a synonym, such as `get`; all other operations are updates.
 
 The lists in fields.py name the fields of a reply: OUTCOMES are `status` and the like, ERRORS are
 `error` and the like. `parse_outcome` reads words and HTTP statuses, where 300 to 599 are "info".
 
-An entry of `not_checked` has a *subject*, such as `get 404`. The user *declares* that the omission
+An entry of `not_checked` has a subject, such as `get 404`. The user declares that the omission
 is intended by naming that subject in `--not-checked`.
 """
 

@@ -21,7 +21,7 @@ injector, are no operations.
 Several files are one history if their lines have times. Invariant: `call` and `ret` of an operation
 are positions in one total order of real time; equal times are concurrent.
 
-A *record* is the log that `spectrace run` writes. A field can have many names, so constants such as
+A record is the log that `spectrace run` writes. A field can have many names, so constants such as
 NAMES (of the operation), KINDS (call or response) and CLIENTS list them, and `first(data, NAMES)`
 reads the first that a line has. For speed, most of the work is done by column:
 `columns.first(NAMES)` is a list with that value for each line, and `columns.derive(names, f)` has

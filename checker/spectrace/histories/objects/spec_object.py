@@ -2,7 +2,7 @@
 
 `spectrace linearizable` searches for an order of a log's operations that the object allows
 (linearize.py), and asks again and again which states can follow a state by an operation. So states
-are numbered, and so are *classes* of operations (those with equal action, arguments and result).
+are numbered, and so are classes of operations (those with equal action, arguments and result).
 `after` runs the spec once for each pair and tabulates the answer, so the search only compares
 numbers. In the signatures, `s` is the number of a state, and `c` that of a class.
 

@@ -2,7 +2,7 @@
 
 `spectrace linearizable` checks a log of clients' operations by running their arguments (`given`)
 and results (`answer`) through such a spec. It says `sort Value`, an uninterpreted type, but not
-which values there are. Here each distinct value in the history becomes an *identity*, an element of
+which values there are. Here each distinct value in the history becomes an identity, an element of
 the sort, so a history that writes 7 and "a" gets a sort with these two. At first every value is in
 every sort. A spec that counts or chooses members needs more care: it is bound (instantiated) again
 with the `members` that were really read as each sort.

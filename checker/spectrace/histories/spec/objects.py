@@ -9,13 +9,13 @@ everything.
 It also helps the search where the state is one variable, as in a register (single_value.py):
 
 - All states whose value no operation reads or compares behave alike, and are merged into `other`.
-- `successor_levels` tells how early one state may follow another, as a *level*: the number of
+- `successor_levels` tells how early one state may follow another, as a level: the number of
   responses that the search has processed. For example, a value that a later read needs, and that
   nothing writes again, must not be overwritten before that read. A queue or a stack (`container`)
   has rules of its own.
 
 `Call` is a pair of an action and the values of its parameters by name, among which `result` is the
-logged reply. `action.origin` is the action's typed syntax tree. A *text* is a logged string that
+logged reply. `action.origin` is the action's typed syntax tree. A text is a logged string that
 the spec treats as a sequence of written pieces, as in a register with `append`. The identities of a
 sort are collected from the log. The hooks without docstrings are described in
 ../objects/spec_calls.py.

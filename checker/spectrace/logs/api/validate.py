@@ -350,7 +350,7 @@ def _follow(binding: Binding, options: ValidateOptions) -> LogReport:
 def _validate_logs(binding: Binding, logs: list[Log], options: ValidateOptions) -> LogReport:
     """Validates logs with a binding, key by key or as a whole.
 
-    OpenTelemetry *spans* are events with a start and an end, which give their order.
+    OpenTelemetry spans are events with a start and an end, which give their order.
     """
     for log in logs:  # a binding may read OpenTelemetry's export requests instead of their spans
         log.flattens_otlp = not binding.reads_field("resourceSpans")

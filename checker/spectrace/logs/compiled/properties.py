@@ -1,6 +1,6 @@
 """Checks the safety properties of a spec after each step of a log, only where it has changed.
 
-Each property is split into *clauses*, its conjuncts (clauses.py, which also limits the cost of
+Each property is split into clauses, its conjuncts (clauses.py, which also limits the cost of
 each). A clause has the form `forall p, q: Server. P`. It is evaluated for each instantiation of `p`
 and `q` (a `row`). If `P` reads the entries `term[p]` and `term[q]`, and a step changes only
 `term[n1]`, then only the instantiations with n1 are evaluated. The others held before the step, and
@@ -15,7 +15,7 @@ tool. Then the property is reported as not checked.
 
 Clauses are evaluated in two stages. The clause's `first_expr` is computed for each instantiation.
 For a plain clause that is the body, which decides. For one that scans or compares long sequences,
-it is the *frame*: a tuple of the values on which the scan depends, or None if the clause's premise
+it is the frame: a tuple of the values on which the scan depends, or None if the clause's premise
 is false. `holds_given` compares these with the values cached for the instantiation, and scans only
 what has changed.
 """

@@ -15,7 +15,7 @@ Two features serve the report of what an accepted log has left unchecked:
 - `read_value` tells an absent field from a part that cannot exist, such as `null.term`. The fast
   code only notes that it met such a part. A slower copy of the expression then finds out which.
 - The *survey* (../validation/survey.py) finds unread values by trying one line of each kind. Lines
-  are of different kinds if they take different *branches* of an expression: `a if c else b` reads
+  are of different kinds if they take different branches of an expression: `a if c else b` reads
   `a` only where `c` holds. `read_branches` extracts such conditions.
 """
 

@@ -8,7 +8,7 @@ becomes
 
     {"i":2,"ts":1772618401.0,"ev":"hold","order_id":"a","at":"server.log:1"}
 
-1. Each log is cut into *records*, usually single lines, and each record into named *groups*: those
+1. Each log is cut into records, usually single lines, and each record into named groups: those
    of a regular expression, or the fields of JSON or logfmt (line_groups.py).
 2. The first rule that matches the groups computes the fields of the event (`give`). It may also
    store values in tables for later lines (`learn`).
@@ -347,7 +347,7 @@ def _log_names(paths: list[Path]) -> list[str]:
 class _LogReader:
     """Reads the events of one log, from its rotated files in order.
 
-    A *place* is `file:line`. `report.note(subject, problem, place)` counts a problem for a warning.
+    A place is `file:line`. `report.note(subject, problem, place)` counts a problem for a warning.
     `WATCHDOG.pattern` is set while a regular expression of the user runs, so that a timer can end a
     search that takes too long with TooCostly.
     """

@@ -1,7 +1,7 @@
 """Puts the events of a log in a linear extension of their partial order.
 
 The logs of a distributed system seldom fix one order of their events, and `validate` accepts them
-if the spec allows any order that is possible. An *event* is a line, or a group of lines that counts
+if the spec allows any order that is possible. An event is a line, or a group of lines that counts
 as atomic. The binding's `[order]` says what is known:
 
     by = "file"    the order of the lines; with `merge`, files are merged by their times
@@ -12,7 +12,7 @@ as atomic. The binding's `[order]` says what is known:
 `Ordering.events` streams one possible order, and the search (../validation/orders.py) derives
 others from it by postponing events. `may_wait(e, f)` says whether e, which came first, may also
 happen after f. It defines the partial order: an order of the events is possible if it reverses only
-such pairs. For that test, pairs are turned into vector clocks, and times into *deadlines*. With an
+such pairs. For that test, pairs are turned into vector clocks, and times into deadlines. With an
 uncertainty of 2, an event at time 10 has the deadline 12, and only events of other nodes up to that
 time may overtake it.
 
@@ -56,7 +56,7 @@ class Ordering:
     `node`, `clock`, `time` and the like are functions of an event's fields, which `reader` compiles
     from the binding's expressions. They return MISSING for an absent field.
 
-    The *cause* of an event is one that its clock counts, or that sends the message that it
+    The cause of an event is one that its clock counts, or that sends the message that it
     receives. To put causes first, events are held back, but at most `max_read_ahead` of them. A
     caller that needs a certain order sets that to `inf`. Other callers look at `gave_up_waiting`
     and `misordered` after reading.
@@ -244,7 +244,7 @@ class Ordering:
         """
         places = deque[Any]()
         held: dict[Any, list[tuple[int, int, LogEvent]]] = defaultdict(list)
-        # An event's *count* is its node's own entry in its clock. An entry of `held` is
+        # An event's count is its node's own entry in its clock. An entry of `held` is
         # (count, number in reading order, event).
         read: dict[Any, int] = {}  # node → its count in the line that was read last
         done: dict[Any, int] = {}  # and in the one that was yielded last
@@ -392,7 +392,7 @@ class Ordering:
     def _with_deadlines(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
         """Sets the deadline of each event: how late it may have happened.
 
-        An event is *loose* if it meets the condition `loose` of [order], which by default all do.
+        An event is loose if it meets the condition `loose` of [order], which by default all do.
         It may then take effect up to the uncertainty after its end. Any other event may be late
         only because it has to follow the last loose event of its node, so it is bounded by that
         one's deadline too. If there is none, its deadline is -inf, and nothing overtakes it.

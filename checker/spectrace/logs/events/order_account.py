@@ -113,7 +113,7 @@ class ClockAccount:
 class TimeAccount:
     """Looks for two events of different nodes that their times put in order.
 
-    That is the case if one is later than the other's *deadline*, its time plus the uncertainty.
+    That is the case if one is later than the other's deadline, its time plus the uncertainty.
     """
 
     def __init__(self) -> None:

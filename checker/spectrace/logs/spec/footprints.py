@@ -6,7 +6,7 @@ footprint is a set of accesses, each with a target, a key and a mode. `term[self
 one key of `term`, so such events of two nodes commute, and one order of them suffices. An unknown
 key is ANY, since a missing access could prune the order that explains the log.
 
-Each action is analysed once, into a *template* whose keys may be parameters. The statement above
+Each action is analysed once, into a template whose keys may be parameters. The statement above
 reads and writes ("term", Argument("self")), and an event of node a fills in a for `self`.
 
 `rules` is the compiled binding. An event's footprint covers the action calls that may explain it,
@@ -24,7 +24,7 @@ Besides variables, these are targets:
 
 `refusals` are what has disabled a step in earlier searches of this log: the name of a property,
 None for an evaluation error, or a `RefusedMessage`, which no handler accepted. A node may have
-*kept* such a message, and handle it during any of its later events.
+kept such a message, and handle it during any of its later events.
 """
 
 from __future__ import annotations
@@ -98,7 +98,7 @@ class SpecFootprints(Footprints):
     """Computes the footprints of events.
 
     Unless `exact`, they leave out two things that decide no step unless a property or a fault
-    notices them. These are writes to *ghosts*, the variables that are only there for properties,
+    notices them. These are writes to ghosts, the variables that are only there for properties,
     and the removal from the network of messages that a handler's `discard` declares useless. Ghosts
     count all the same if the binding compares one, and removals if anything reads the network.
 

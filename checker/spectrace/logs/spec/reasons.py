@@ -368,7 +368,7 @@ class SpecReasons(Reasons):
     ) -> bool:
         """Does a rule demand a step for a message that no handler accepts?"""
         items = (item for kind in self.search.rules.kinds for plan in kind.plans for item in plan)
-        # A *plan* is a sequence of steps that a rule allows for an event. An item of it `is_once`
+        # A plan is a sequence of steps that a rule allows for an event. An item of it `is_once`
         # if it is neither optional nor repeated.
         is_demanded = any(item.is_once and call in item.calls for item in items)
         return is_demanded and self.search.refused.is_refused(

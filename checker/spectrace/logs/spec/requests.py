@@ -9,7 +9,7 @@ node gets and answers them. A reply that comes too early or has a wrong value is
     {"ev": "acked"}                     [[event]]    the settings make its reply due
     {"ev": "done", "id": 7}             [[reply]]    one line earlier, this would be rejected
 
-A `Call` is one request of a client, and is *open* until its reply. (An `ActionCall` is something
+A `Call` is one request of a client, and is open until its reply. (An `ActionCall` is something
 else: a step that the binding names.) The `Service` (core/models/requests.py) knows how each step
 changes the open calls. The classes here connect it to the reading of lines, to the search, and to
 the footprints by which the search skips orders of independent events.

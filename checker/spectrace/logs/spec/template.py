@@ -12,8 +12,8 @@ With a spec, this module guesses the meaning of fields from their names and JSON
 Guesses are comments, or marked with `?`. ../api/new_binding.py looks for some of these marks, to
 tell the user what is left to edit.
 
-Much of the work is to tell which process of the spec a *node* of the log is. A `single process` has
-no identity, so `self` must be null in its lines. If several *kinds* of process have identities,
+Much of the work is to tell which process of the spec a node of the log is. A `single process` has
+no identity, so `self` must be null in its lines. If several kinds of process have identities,
 only the first gets the name `self`. In two-phase commit, with a single process `TM`, the result is
 
     self = "RM = node if node not in ['tm'] else null"  # ?

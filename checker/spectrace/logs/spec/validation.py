@@ -8,7 +8,7 @@ spec:
   spec's state, in a map by id. That needs a network without channels, that nothing reads, and that
   neither duplicates nor has logged losses.
 - A log seldom shows that the network has duplicated a message. The copy is inferred when it is
-  received. If something reads the network, its moment matters, and it becomes a *silent* step,
+  received. If something reads the network, its moment matters, and it becomes a silent step,
   which the search may take between any two lines.
 
 With clients' requests in the binding, an accepted log must also have a linearizable history of

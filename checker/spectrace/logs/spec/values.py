@@ -1,13 +1,13 @@
 """Reads the JSON values of a log as values of the spec, with the notations of `[values.TYPE]`.
 
-A *converter* is a function from a logged value (`given`) to a value of one type of the spec, and
+A converter is a function from a logged value (`given`) to a value of one type of the spec, and
 raises ConversionError if there is none. `PlainReader` makes a converter for each type, and
 `FieldDecoder` turns its errors into messages about a field of an event. `Decoder` adds what logs
 need:
 
 - The binding may translate spellings: under `[values.RMState]`, `done = "committed"`.
 - Some other notations are understood, such as null for an empty collection.
-- With `validate --per Order`, each order (a *key*) is checked in an instance that has only one. So
+- With `validate --per Order`, each order (a key) is checked in an instance that has only one. So
   every name of an order is read as that one identity, and is noted in `keys_read`.
 """
 

@@ -5,7 +5,7 @@ With `watch`, running Python code reports each of its steps, as in
 ../watching/ does the checking. This module gives it the spec, and converts the Python values of a
 report.
 
-With `per="Order"`, each order is a *key*, and is checked in an instance that has only one order.
+With `per="Order"`, each order is a key, and is checked in an instance that has only one order.
 keys/independence.py first makes sure that orders cannot affect each other.
 
 The code has its own names for the identities of a sort, such as `Worker`. The first worker that it

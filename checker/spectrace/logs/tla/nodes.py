@@ -1,6 +1,6 @@
 r"""Guesses which argument of a TLA+ action is the node that wrote a line of a log.
 
-A log can be validated without a binding if its lines are in the *default format*, such as
+A log can be validated without a binding if its lines are in the default format, such as
 `{"ev": "Vote", "node": "a"}`. That line should be the step `Vote(a)`, but TLA+ has no types or
 processes that say which argument is a node.
 
@@ -9,7 +9,7 @@ parameters may bind the node itself: `Timeout == \E n \in Node : ...`. Such a na
 step binds it, and its set is that of the first parameter of other actions, or contains a logged
 node.
 
-`action.origin` lists the *routes* of an action: the ways in which `Next` uses it, each with its
+`action.origin` lists the routes of an action: the ways in which `Next` uses it, each with its
 arguments and the `\E` around and inside it (`binders`, which maps a bound name to its set).
 """
 

@@ -12,7 +12,7 @@ lines arrive. There `{"ev": "Pay", "node": "a", "amount": 3, "balance": 7}` is a
     an argument's name     gives that argument; one that no field gives may have any value
     a variable's name      is compared after the step, as a whole or as the node's entry
 
-The base classes provide three translators: `reader` compiles a *getter* for a field of a line,
+The base classes provide three translators: `reader` compiles a getter for a field of a line,
 which gives MISSING if it is absent; `phrase_reader` compiles a TLA+ expression; and `decoder`
 converts a JSON value to a TLA+ one. Where they take a type, it is usually None here. They call a
 compiled rule a `kind`. The binding's [names] makes fields available to TLA+ expressions, and a
@@ -264,7 +264,7 @@ class DefaultRules(TlaRules):
     def _find_other_rule(self, e: LogEvent) -> EventRule:
         """Returns the rule for a line, and makes it if the line is the first of its form.
 
-        The *form* consists of the action, whether the line has a `node`, the argument that this
+        The form consists of the action, whether the line has a `node`, the argument that this
         gives, and the variables and arguments that have a field.
         """
         name = self._get_name(e.data)

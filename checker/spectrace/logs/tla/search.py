@@ -8,7 +8,7 @@ names, with its logged arguments. The logged state helps to solve it: if a line 
 An evaluation error ends the listing of an action's steps, and may hide the one that fits. So after
 an error the log can still be accepted, but no longer rejected for certain.
 
-In the *default format*, which needs no binding, a field `term` may be the whole variable, or its
+In the default format, which needs no binding, a field `term` may be the whole variable, or its
 entry for the line's node (`comparison.otherwise`). Both *readings* are tried, and `TlaReasons`
 reports a difference in the one that seems to be meant. It works from the `RejectionNote` that the
 search records wherever a step fails to match the rejected line.
@@ -243,7 +243,7 @@ class TlaSearch(LogSearch):
         """Records that the property `name`, or an error if that is None, has refused a step.
 
         Another order of the events might avoid that, but the search skips orders of events whose
-        *footprints* (what they read and write) do not conflict. For errors, and for invariants
+        footprints (what they read and write) do not conflict. For errors, and for invariants
         about single entries, later calls of `make_footprints` widen the footprints. For other
         properties, a rejection must be confirmed by a search that tries all orders which they can
         tell apart.

@@ -10,7 +10,7 @@ A `.cfg` file has small constants, and `Init` may have too many states to list. 
 the values in the first lines of the logs.
 
 Without a binding, a field `term` may be the whole variable, or its entry for the line's node. A
-field must have one such *reading* in the whole log (readings.py). If an accepting search has mixed
+field must have one such reading in the whole log (readings.py). If an accepting search has mixed
 them, it is repeated with each.
 """
 

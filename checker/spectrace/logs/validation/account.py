@@ -16,7 +16,7 @@ The entries are derived from what the validation has recorded in a `LogResult`:
     result.rules.kinds      the compiled rules (`EventRule`, rules.py). A variable or attribute
                             `kind` is usually one of these, and its `rule` is the parsed [[event]]
     seen                    of a rule or a comparison: for how many events it was used
-    result.rules.given      (call, names of the arguments given...) → the first such event. A *call*
+    result.rules.given      (call, names of the arguments given...) → the first such event. A call
                             is an action in a rule's `do`, such as `Pay(amount = sum)`
     result.uses             what the accepted explanation has used of each line (line_uses.py)
     result.survey.samples   triples that begin with a `DecodedEvent`, whose `kind` is its rule.

@@ -1,19 +1,19 @@
 """Compiles the binding of a log, and decodes each event into what the search needs of it.
 
-A *binding* is the user's TOML file that relates a log to a spec. Each [[event]] in it is a *rule*:
+A binding is the user's TOML file that relates a log to a spec. Each [[event]] in it is a rule:
 
     [[event]]
     when = "ev == 'pay'"                  the lines to which it applies
     do = "Pay(amount = sum)"              its *plan*: the steps, with arguments from fields
-    after = { "balance" = "left" }        a *comparison* of a spec expression with a field
+    after = { "balance" = "left" }        a comparison of a spec expression with a field
 
 An *event* is one or more lines of the log, with their fields in `data`. The search looks for steps
-of the spec that *explain* each event: they follow its plan and satisfy its comparisons. The
+of the spec that explain each event: they follow its plan and satisfy its comparisons. The
 compiled rule of an event is also called its `kind`. [names] makes fields available in spec
 expressions, as an event's `env`. [[silent]] allows steps that leave no line, and [unlogged] a last
 step of a process that was killed before it could log it.
 
-A plan (plans.py) is a sequence of *items*, each a choice of *calls*, which are actions with their
+A plan (plans.py) is a sequence of items, each a choice of calls, which are actions with their
 arguments. `A; (B | C)?` has two items and three calls. An item's own `kind` says how often it is
 taken: it is empty for exactly once, so any other may mean no step. `A{n}(v = xs[i])` has n
 iterations, numbered by `i`; its item has a `count`, and its call is `indexed`. The plan `receive`

@@ -1,6 +1,6 @@
 """Searches for the configurations of a spec that explain a log, event by event.
 
-A log does not determine the state, so the search keeps a *frontier* of all configurations that the
+A log does not determine the state, so the search keeps a frontier of all configurations that the
 events so far allow. The log is rejected when none is left. A *configuration* is a state of the
 spec, the messages in flight by their ids, the silent steps used, and the events that wait because
 they may happen later.

@@ -1,7 +1,7 @@
 """Writes the message with which `spectrace.watch` rejects a step that running code has reported.
 
 The watcher keeps the candidate states: those of the spec that fit the earlier reports about one
-*key*, such as one order. When none allows a step, it is tried again in a few of them, to collect
+key, such as one order. When none allows a step, it is tried again in a few of them, to collect
 the reasons: a false guard, a variable with another value than the code reported, or a violated
 property. The message ends with the last steps of the key, and uses the names that the code uses.
 """

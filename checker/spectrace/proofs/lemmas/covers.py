@@ -1,7 +1,7 @@
 """Lists the clauses that are false in a bad state, and true in a table of samples.
 
 Values for some variables in the bad state fix the sign of every literal: it must be false there.
-The literals of a clause must then *cover* the table of samples, so that one is true in each row.
+The literals of a clause must then cover the table of samples, so that one is true in each row.
 The search for such a hitting set branches on an uncovered row in which few literals are true. Sets
 of rows and of literals are bit sets.
 

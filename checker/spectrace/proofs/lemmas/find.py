@@ -1,6 +1,6 @@
 """Runs `prove --find-lemmas`: tries the proof, searches for lemmas, and explains a failure.
 
-An invariant is often true but not inductive, and then needs further invariants, the *lemmas*.
+An invariant is often true but not inductive, and then needs further invariants, the lemmas.
 rounds.py searches for them, and hands them to the prover of written lemmas.
 
 If there is no proof in the end, the user should still get something to go on with: the lemmas that

@@ -1,7 +1,7 @@
 """Turns text with slots (`$0`, `$1`, …) into typed expressions, and types into text.
 
 `2 * len($0) > len(Node)` with the slot `set[Node]` stands for that condition on any set of nodes.
-Such *patterns* are text because lemmas end up as text. To get its meaning, each is appended to the
+Such patterns are text because lemmas end up as text. To get its meaning, each is appended to the
 spec as a lemma, and those on whose lines the type checker reports an error are dropped.
 """
 

@@ -1,6 +1,6 @@
 """Finds the cheapest clause that excludes a counterexample to induction, and holds in all samples.
 
-A *scope* is a choice of up to three variables. A budget grows by one at a time, and each scope is
+A scope is a choice of up to three variables. A budget grows by one at a time, and each scope is
 searched for the clauses within it (covers.py, costs.py). So `0 <= free` (3) is tried before
 `forall m in sent Fill. m.token <= issued` (4), and most scopes are never evaluated. If a run finds
 no suitable clause, the next one has scopes of up to five variables, and further atoms.

@@ -1,11 +1,11 @@
 """Alternates between the search for clauses in small instances and the real proof.
 
-Clauses that are inductive with three nodes may fail with four. So each *round* ends with a proof
+Clauses that are inductive with three nodes may fail with four. So each round ends with a proof
 of the spec with the clauses as lemmas. A query that the prover cannot answer at once is usually
 false, so the search looks at it again, also in larger instances. If that brings nothing, a lemma
 is banned if the prover refutes it, or leaves it open in several rounds with ever more time.
 
-A *run* consists of such rounds, for one `Setup` (instances.py) and one `Effort` (search.py). All
+A run consists of such rounds, for one `Setup` (instances.py) and one `Effort` (search.py). All
 setups are tried with a small effort, before any gets a larger one.
 """
 

@@ -1,10 +1,10 @@
 """The terms of lemmas, and their values in one state.
 
 An operator has three meanings: its text, a function on values, and one on the solver's symbolic
-values. A partial term such as `log[i]` has *guards*, under which it is defined. An *atom* is a
+values. A partial term such as `log[i]` has guards, under which it is defined. An atom is a
 Boolean term, and is false where a guard is.
 
-A *snapshot* is a state as a dict. Beside the spec's variables it has the parameters, the number of
+A snapshot is a state as a dict. Beside the spec's variables it has the parameters, the number of
 its instance, and for each kind of message the tuples (*fields, receiver, sender, position).
 """
 

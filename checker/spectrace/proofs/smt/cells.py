@@ -9,11 +9,11 @@ terms.py, so the bits before a step are read as such values, and the new values 
     record, tuple, map   the parts, one after another
     union                a one-hot tag, then each record
     set of few values    a bit for each possible element
-    other set, bag, seq  as many *slots* as its capacity, each a bit "in use" and an item
+    other set, bag, seq  as many slots as its capacity, each a bit "in use" and an item
 
 A `Bit` is a Python bool or a z3 formula. The class of a symbolic value follows its layout: `OneHot`
 maps each value to the bit that says that it is taken, a `Mask` is a set of few values (`is_flat`),
-and a `SlotList` has pairs of a *guard*, the bit "in use", and an item.
+and a `SlotList` has pairs of a guard, the bit "in use", and an item.
 
 So `x: (0..2)?` has the bits `x?`, `x=0`, `x=1` and `x=2`. `CellReader._read`, `_names` and `_bits`
 all walk this layout, and must agree on it.

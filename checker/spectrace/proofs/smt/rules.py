@@ -1,6 +1,6 @@
 """Translates the actions of one instance into guarded rules for the solver, by symbolic execution.
 
-Each combination of choices (parameters, the message, `choose`) gives a *rule*: a guard, and new
+Each combination of choices (parameters, the message, `choose`) gives a rule: a guard, and new
 values for the variables that it writes, all as terms over the state before the step. With three
 clients, an action `enter(c: Client)` has three rules. The branches of an `if` are merged into one
 rule where possible. template.py joins the rules into the transition relation.

@@ -4,9 +4,9 @@ A user who reads `holds` will assume that it covers the whole `.cfg` file. But a
 skips a liveness PROPERTY, for example, and a proof for any size does not look for deadlocks. So
 each such part gets a `NotChecked` entry with a reason and a remedy. The list is found by
 subtraction: all that the configuration has, minus what the `Theorem`, the statement of what was
-proved, mentions. An entry is *intended* if the user has asked for the omission.
+proved, mentions. An entry is intended if the user has asked for the omission.
 
-The gaps of two cross-checks are listed too: the *audit*, which compares the module with its
+The gaps of two cross-checks are listed too: the audit, which compares the module with its
 translation for the prover on sample states (audit.py), and the files with which TLC tests the
 induction (tlc_check.py).
 

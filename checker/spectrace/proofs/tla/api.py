@@ -11,9 +11,9 @@ word. `prove_module` takes these steps:
 2. `Attempt.run` calls the prover. A counterexample, or a counterexample to induction (*CTI*),
    counts only after the evaluator has replayed it. Otherwise the result gets a `doubt`: a text that
    says why the verdict is `unknown`.
-3. `Attempt.complete` follows up. The prover was given *guesses*: facts about the constants that
+3. `Attempt.complete` follows up. The prover was given guesses: facts about the constants that
    hold in the configuration but that no ASSUME states, such as that quorums intersect
-   (assumptions.py). After a proof, it finds out which were needed, and *audits* the translation by
+   (assumptions.py). After a proof, it finds out which were needed, and audits the translation by
    comparing it with the module on sample states (audit.py). After a failure, it looks for a real
    violation at other sizes.
 4. With `--write`, found lemmas are stored, and files are written with which TLC tests the
@@ -230,7 +230,7 @@ class Attempt:
             constants, self.translation, request.opened.model.check_deadlock and is_exact
         )
         # The theorem states the assumptions that the prover really gets: the translated ones, the
-        # intersections, and those that give a *frozen* constant its values (`ASSUME Leader \in
+        # intersections, and those that give a frozen constant its values (`ASSUME Leader \in
         # Node`).
         used = [*self.translation.assumed, *(clause for clause, pair in pairs.items() if pair)]
         used += [clause for clause in others if clause.term in problem.frozen.values()]

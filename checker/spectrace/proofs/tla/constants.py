@@ -14,9 +14,9 @@ The theorem in the report states that kind. Whatever fits no kind stays fixed, a
 the spec names one of its elements, since these are then not interchangeable. Without
 `--unbounded`, only sorts, and families that are defined by sizes, are treated in this way.
 
-To *open* a constant is to load the module again with a *symbol*, a placeholder term, for its value.
+To open a constant is to load the module again with a *symbol*, a placeholder term, for its value.
 The result goes to translation/ as a `Problem`. An override such as `Nat <- Few`, which only makes
-an infinite set finite for TLC, is *dropped* from a proof for all sizes. TOP is the greatest number
+an infinite set finite for TLC, is dropped from a proof for all sizes. TOP is the greatest number
 in the finite instances that are sampled instead (translation/infinite.py). The entries of the
 `.cfg` file (`module.assignments`) have the forms `C = 3`, `C = 1..N` or `C <- Def`.
 """

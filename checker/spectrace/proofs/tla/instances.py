@@ -1,6 +1,6 @@
 """Replays the prover's counterexamples on the TLA+ module itself, before they are reported.
 
-`prove` works on a translation of the module into spectrace's typed language, in which *symbols*
+`prove` works on a translation of the module into spectrace's typed language, in which symbols
 stand for the arbitrary constants. The translation may allow more than the module, and the prover
 may find a trace with four nodes although three are configured. So `Decoder` converts the values of
 the trace to TLA+, `TlaInstance` loads the module with those constants, and `confirm` replays the

@@ -13,7 +13,7 @@ it with what api.py has checked with the TLA+ evaluator. The verdict is the firs
 The prover's result is `Inductive` for a proof by induction, and `Bounded` for a check up to some
 depth.
 
-The text has these parts in order: the verdict with its *claim*; the *scope*, which says what was to
+The text has these parts in order: the verdict with its claim; the scope, which says what was to
 be proved under which assumptions; the cost; the warnings; and then either the counterexample, or
 the unproved queries, the counterexample to induction and the lemmas that `--find-lemmas` has found.
 """

@@ -1,6 +1,6 @@
 """States what a verdict of `prove` on a TLA+ module is about.
 
-A proof is rarely about the module exactly as it is configured. Some constants are *arbitrary*, as
+A proof is rarely about the module exactly as it is configured. Some constants are arbitrary, as
 `Node` may stand for any finite set, and others keep their values. The translation may assume what
 no ASSUME says, such as that two such sets are disjoint, and it ignores a VIEW. `Theorem` collects
 all this for the report, so that "holds" claims no more than was proved.

@@ -5,7 +5,7 @@ or its solver. TLC starts from the initial states, and from states in which the 
 takes one step of the user's own action, and tests them again. The translation only suggests types
 and sizes. In outline, the written module is:
 
-    Inductive == TypeOf_x /\ Inv /\ Lemma1      the INVARIANT; its conjuncts are the *parts*
+    Inductive == TypeOf_x /\ Inv /\ Lemma1      the INVARIANT; its conjuncts are the parts
     Step      == Next \/ UNCHANGED <<x>>        the NEXT
     OneStep   == UNCHANGED <<x>>                an ACTION_CONSTRAINT that ends the search there
     Arbitrary == x \in ... /\ the parts         all values of the types, or a sample of them
@@ -293,7 +293,7 @@ class _CheckWriter:
             # In the first LEVELS instances, all sizes grow together.
             for instance in islice(small_instances(model, given), LEVELS if names else 0):
                 decoder = Decoder(self.bridge, instance)
-                # The translation keeps a *frozen* constant in a variable that never changes, so its
+                # The translation keeps a frozen constant in a variable that never changes, so its
                 # value has to be read from an initial state.
                 has_frozen = self.bridge.translation.problem.frozen
                 start = next(initial_states(instance), None) if has_frozen else None

@@ -1,16 +1,16 @@
 """The main loop of `spectrace.race`: searches systematically, and says what a pass left out.
 
-`race` runs the user's calls concurrently, without a spec. A *schedule* is one such run, with given
+`race` runs the user's calls concurrently, without a spec. A schedule is one such run, with given
 switches between the threads. It is judged by the user's invariant, or else by comparing its results
-and observed state with those of the *orders*, in which the calls are made one at a time.
+and observed state with those of the orders, in which the calls are made one at a time.
 
 Most races need only one or two preemptions (switches away from a thread that could go on). So the
 schedules are played by iterative preemption bounding, with one more preemption at each `level`, and
 the rest of the budget goes to random ones. A pass can then state a bound: no schedule with at most
 so many preemptions fails.
 
-That bound holds only if threads can switch at every *conflict*, where two of them touch the same
-thing and one writes it. Conflicts are found in schedules whose accesses are *recorded*, which is
+That bound holds only if threads can switch at every conflict, where two of them touch the same
+thing and one writes it. Conflicts are found in schedules whose accesses are recorded, which is
 slow and not always done. The result says so if a schedule within the bound was not.
 
 The base class in ../runner.py replays saved failures, shrinks and reports.

@@ -3,8 +3,8 @@
 A node encodes messages and variables at every step, so that must be cheap. The types are known in
 advance, so a Python function is generated once for each, instead of inspecting every value.
 
-A generated function unpacks a value with an assignment target, the *pattern*, and puts the names
-into an f-string, the *template*. A value of a spec's record type is a pair of its name and its
+A generated function unpacks a value with an assignment target, the pattern, and puts the names
+into an f-string, the template. A value of a spec's record type is a pair of its name and its
 fields, so `Vote(bal: 0..3, ok: bool)` becomes:
 
     (_, [v1, v3]) = given

@@ -1,6 +1,6 @@
 """Simulated clients for the requests that a spec's settings file declares (`run --clients N`).
 
-The settings have a *workload*, a list of groups of requests, such as
+The settings have a workload, a list of groups of requests, such as
 `["begin", ["commit", "abort"]]`. A client works in rounds: it calls one random request of each
 group, at the same node and with the same value for arguments of the same name. A result becomes the
 next argument that can take it, so this client commits or aborts the transaction whose number

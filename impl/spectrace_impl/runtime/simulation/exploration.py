@@ -9,7 +9,7 @@ One that no node can show, such as a forgery, is reported as the checker has fou
 The walks tend to the same short counterexample, so one that is dismissed could hide another. They
 are therefore repeated without its cause (`_search`).
 
-Work is counted, in *rounds*, so a seed gives the same verdict on every machine.
+Work is counted, in rounds, so a seed gives the same verdict on every machine.
 """
 
 from __future__ import annotations

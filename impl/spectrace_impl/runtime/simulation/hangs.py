@@ -1,7 +1,7 @@
 """Judges the deadlocks and lassos that the exploration finds, by letting the nodes go on.
 
 The checker's fairness allows more than nodes do. It lets two stations collide forever, although
-their random timers soon part them. Such a cycle is no failure, but it may hide a hang that *lasts*.
+their random timers soon part them. Such a cycle is no failure, but it may hide a hang that lasts.
 So the walks are repeated on two variants of the instance, in which fewer hangs can be left.
 """
 

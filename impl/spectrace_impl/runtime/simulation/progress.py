@@ -1,6 +1,6 @@
 """Says whether a simulated run has stalled or gone idle, and why.
 
-A *stall* is a failed recovery (recovery.py). A run is *idle* if it has done nothing for its second
+A stall is a failed recovery (recovery.py). A run is idle if it has done nothing for its second
 half, or a bound stops its requests. That is no fault of the protocol, but the run has then tested
 less than its duration suggests.
 """

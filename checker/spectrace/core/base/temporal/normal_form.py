@@ -4,7 +4,7 @@ In it `Not` applies only to atoms, `Fair` is always strong, and constants are fo
 becomes `[]<>(~enabled or taken)`. For example, the negation of `[](p => <>q)` is `<>(p and []~q)`.
 
 The rules also simplify: `[][]f` is `[]f`, and `<>[]<>f` is `[]<>f`. `[]` is distributed over a
-conjunction with temporal operands, and `<>` over such a disjunction. A *proposition*, which is a
+conjunction with temporal operands, and `<>` over such a disjunction. A proposition, which is a
 formula without temporal operators, is kept whole.
 """
 

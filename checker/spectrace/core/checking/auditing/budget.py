@@ -1,6 +1,6 @@
 """How much work an audit may do: the meaning of `--audit`.
 
-The budget is given in seconds but spent in counted *units* of work (base/meter.py), so an audit
+The budget is given in seconds but spent in counted units of work (base/meter.py), so an audit
 covers the same states in every run and on every machine. The clock is only a backstop.
 """
 

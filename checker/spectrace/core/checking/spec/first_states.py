@@ -4,7 +4,7 @@ These are lassos, steps that an abstract spec forbids, and states without a way 
 counterexample for the whole instance too. ../early_liveness.py decides when to look.
 
 A way back may lead through any state that is not expanded yet. So `recoverable` is checked on its
-*cone of influence*: the actions that write what its condition reads, or what these actions read. If
+cone of influence: the actions that write what its condition reads, or what these actions read. If
 a door can jam while thirty counters tick, that leaves the door's two states. The other actions can
 neither help nor hinder a recovery.
 """

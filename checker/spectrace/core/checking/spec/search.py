@@ -1,8 +1,8 @@
 """Searches one instance of a `.spec` file: chooses the engine, widens capacities, audits `holds`.
 
-Machine code packs a state into a fixed number of bits, so it needs a *capacity* for each number and
+Machine code packs a state into a fixed number of bits, so it needs a capacity for each number and
 collection. Where the spec gives none, it is guessed. Each run of an engine with fixed capacities is
-an *attempt*. If a value overflows, sizing/widening.py enlarges the capacities and makes another
+an attempt. If a value overflows, sizing/widening.py enlarges the capacities and makes another
 attempt, which takes over the finished levels where it can. The layers are:
 
     search_reduced           with `--reduce`, searches for safety and then for the rest (reduced.py)
@@ -345,7 +345,7 @@ class PythonSearch:
 def add_vacuous(result: Result, instance: Instance, may_be_true: Callable[[Expr], bool]) -> None:
     """Records in `result` the properties that hold vacuously, for a search without machine code.
 
-    That is so if an *antecedent*, such as the left side of an `implies` or the condition that the
+    That is so if an antecedent, such as the left side of an `implies` or the condition that the
     set of a `forall` has an element, is true in no state.
     """
     antecedents = list_antecedents(instance)

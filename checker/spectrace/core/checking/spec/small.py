@@ -90,7 +90,7 @@ class _SmallSearch(ReferenceSearch):
         self._symmetry = options.symmetry and any(n > 1 for n in instance.sorts.values())
         self._meter = Meter(WORK)
         # For each expanded state: the number of its transitions by action, the number that were
-        # *cut* because they leave the spec's bound, and the number in all.
+        # cut because they leave the spec's bound, and the number in all.
         self._counts: dict[Key, tuple[Counter[str], int, int]] = {}
         self._depths: dict[Key, int] = {}
         self._edges: list[tuple[Key, Key]] = []  # the steps that lie on shortest paths

@@ -1,6 +1,6 @@
 """Swarm walks through an instance: compiles it, widens capacities, and replays what they find.
 
-A *swarm* is a set of random walks that vary their weights and restart from states with new
+A swarm is a set of random walks that vary their weights and restart from states with new
 coverage. `simulate --swarm` uses it, and so does `check` beside a long search.
 engines/native/swarm/ has the method. `space` is the compiled instance. A `Hunt` takes the walks in
 numbered batches, and adds up their statistics in its `tally`.

@@ -248,7 +248,7 @@ def _line(x: ir.Node) -> int | None:
 def _find_needed(instance: Instance) -> set[Node]:
     """Returns the variables and message fields that the properties and guards depend on.
 
-    The *roots* are needed for their own sake: they are read by a property, by the address of a
+    The roots are needed for their own sake: they are read by a property, by the address of a
     message, or by a statement that neither assigns nor sends, such as a guard. `needs` leads from a
     variable or field to those from which it is computed: if x is assigned `y + z`, from x to y and
     z. The result is what can be reached from the roots.

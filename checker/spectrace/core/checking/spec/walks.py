@@ -1,6 +1,6 @@
 """The random walks of `simulate` through an instance of a `.spec` file.
 
-There are three kinds: plain walks in machine code, a *swarm* of walks that vary their weights
+There are three kinds: plain walks in machine code, a swarm of walks that vary their weights
 (swarm.py), and plain walks by the slow reference interpreter (../reference_walks.py).
 
 Where a spec leaves the size of a number or collection open, the instance has a guessed capacity. A

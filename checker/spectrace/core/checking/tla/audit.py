@@ -2,17 +2,17 @@
 
 A `holds` has no trace to replay, so the audit lets the reference evaluator try to refute it
 (../auditing/search.py). `TlaEngine` gives it the stored states, as vectors of ids of values, and
-the machine code of the search. ../auditing/interface.py says what each method does. A *flag* is a
+the machine code of the search. ../auditing/interface.py says what each method does. A flag is a
 bit by which machine code reports a property in a state.
 
-The search has cached the values of terms in *memos*, where a wrong entry would only be confirmed.
+The search has cached the values of terms in memos, where a wrong entry would only be confirmed.
 So the machine code now runs in a new context, without memos, or with empty ones where that would be
 too slow.
 
 A SYMMETRY is only the user's claim. So a further share of the budget compares stored states with
 their permutations (audit_symmetry.py).
 
-Effort is counted in *units* of work instead of seconds, so that it is the same in each run. A
+Effort is counted in units of work instead of seconds, so that it is the same in each run. A
 `Meter` is charged for them, and ends the audit by an exception at its limit. A state's `level` is
 its position in a behaviour, from 1.
 """

@@ -1,7 +1,7 @@
 """The state graph of a TLA+ model, in the form that the search for fair cycles needs (temporal.py).
 
 States are numbers. The edges of state n are `targets[ends[n] : ends[n + 1]]`. The cycle search asks
-the graph for the values of *atoms*, the numbered state predicates and actions of a temporal formula
+the graph for the values of atoms, the numbered state predicates and actions of a temporal formula
 (formulas.py), on whole arrays of states or edges.
 
 The search by machine code builds such a graph itself. `ReferenceGraph` builds one from a search by

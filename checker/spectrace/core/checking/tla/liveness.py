@@ -1,8 +1,8 @@
 """Adds the verdict on temporal properties to that of a complete search, and audits it.
 
-temporal.py searches the state graph for a *lasso*: a path into a fair cycle that violates a
+temporal.py searches the state graph for a lasso: a path into a fair cycle that violates a
 property. The reference evaluator replays a lasso. But the answer that there is none has no trace,
-so it is *audited*: plain Python checks the properties again, within a budget of work. An audit that
+so it is audited: plain Python checks the properties again, within a budget of work. An audit that
 exceeds its budget leaves the verdict as it is.
 
 For a small model, the audit takes less time than loading the machine code. So it may come first,

@@ -1,6 +1,6 @@
 r"""Plain random walks through a TLA+ model by machine code, as TLC's simulation takes them.
 
-*Plain* walks each begin in an initial state, unlike those of a swarm (swarm.py). They are not
+Plain walks each begin in an initial state, unlike those of a swarm (swarm.py). They are not
 stored: to show or confirm one, it is repeated from its number, and the reference evaluator follows
 it (sampling.py). Each step tries ground actions (`instances`) in random order until one is enabled.
 A ground action has values for the quantifiers around it, as in `Send(n1)`.
@@ -14,7 +14,7 @@ The `Simulator` (engines/native/tla/simulator.py) has a *walker* for each thread
 number i takes the walks i, i + n, and so on. A walker's `q` is an array of settings and counters,
 whose indices are in `fields`. Its `bank` has its own registers for `TLCSet` and `TLCGet`.
 
-The *mode* "weighted" is that of `simulate`: it chooses an action by weight, and then its arguments.
+The mode "weighted" is that of `simulate`: it chooses an action by weight, and then its arguments.
 "simulate" and "generate" are those of `spectrace tlc`, in which all ground actions are equally
 likely. "generate" always draws.
 """
@@ -92,8 +92,8 @@ class PlainWalks:
         self._machine = TlaMachine(self._evaluator.copy(quiet=True))
         self._replay = Replay(self._machine, options)
         self._first_registers = dict(self._evaluator.context.registers)
-        # A model is *repeatable* if a state and its depth decide everything, and neither chance nor
-        # registers. An *effect* is a call of an operator such as `Print`, `TLCGet` or `TLCSet`.
+        # A model is repeatable if a state and its depth decide everything, and neither chance nor
+        # registers. An effect is a call of an operator such as `Print`, `TLCGet` or `TLCSet`.
         self._is_repeatable = inspector.is_repeatable()
         self._effects = list_effects(inspector.model.list_searched_terms())
         self._simulator: Simulator | None = None
@@ -225,10 +225,10 @@ class PlainWalks:
     def _walk(self, simulator: Simulator, draws_start: bool) -> None:
         """Runs rounds of walks, until `options.traces` are done or something ends them.
 
-        A *round* is a batch of walks, after which all threads stand still. Only then can Python
+        A round is a batch of walks, after which all threads stand still. Only then can Python
         report progress, check liveness, and evaluate the configuration's `_PERIODIC` expression.
 
-        A failure is left in `simulator.failure`. The spec can also *exit*, that is, end the
+        A failure is left in `simulator.failure`. The spec can also exit, that is, end the
         simulation with `TLCSet("exit", TRUE)`.
         """
         options = self._options

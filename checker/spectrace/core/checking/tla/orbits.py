@@ -1,7 +1,7 @@
 r"""Decides temporal properties exactly on the orbits of a proved symmetry.
 
 The fairness and each property are symmetric as a whole, but a conjunct such as `<>done[n1]` is not.
-So each way to violate a property is searched in a *cover*, which unfolds the orbits as far as its
+So each way to violate a property is searched in a cover, which unfolds the orbits as far as its
 atoms need (core/engines/native/liveness/covering.py). Of ways that are permutations of each other,
 one is enough.
 

@@ -2,7 +2,7 @@
 
 core/tla/reduction/ finds the sets of model values, such as `Node = {n1, n2, n3}`, in which the text
 of the model is symmetric. Some conditions cannot be decided from the text, such as that a CHOOSE
-among nodes has only one candidate. So the model is searched with *guards* inserted, which raise an
+among nodes has only one candidate. So the model is searched with guards inserted, which raise an
 evaluation error where such a condition is false.
 
 An error may therefore be a guard's or the user's. It is the user's if the model without guards has

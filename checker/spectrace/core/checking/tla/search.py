@@ -1,7 +1,7 @@
 """Searches a TLA+ model: chooses the engine, and then checks what needs the whole search.
 
 There are two engines. The reference evaluator starts at once, but is slow. Machine code is fast,
-but has to be compiled. So the reference searches first, for a *trial* of about as long as compiling
+but has to be compiled. So the reference searches first, for a trial of about as long as compiling
 would take, which suffices for small models. Then machine code starts again from the beginning
 (native.py). A model that cannot be compiled returns to the reference. If memory runs out, the
 search may be repeated with its arrays in files (../paging.py).
@@ -10,7 +10,7 @@ In the options, the engine "native" stands for all of this, "compiled" skips the
 uses only the reference.
 
 A search that is given up must have no side effects. So the output of the trial is held back, and
-the *registers*, which `TLCSet` writes, are restored before each new start.
+the registers, which `TLCSet` writes, are restored before each new start.
 
 `complete_search` comes last, for either engine. It checks the postconditions, and records what the
 verdict does not cover.

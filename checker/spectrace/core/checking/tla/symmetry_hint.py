@@ -4,7 +4,7 @@ The hint names sets of model values, such as `Node = {n1, n2, n3}`. It changes n
 rests on a sample of states from a few random walks. It has two parts:
 
 - Sets that `--reduce` would probably use. That flag proves symmetry from the text of the model,
-  except for *guards*: conditions that it tests during the search, such as that a CHOOSE among nodes
+  except for guards: conditions that it tests during the search, such as that a CHOOSE among nodes
   has one candidate (core/tla/reduction/). A set is offered if no guard fails in the sample.
 - Other sets, for which the sampled states behave like their permutations (audit_symmetry.py). That
   proves nothing, so the hint shows how to declare a SYMMETRY, and says that it is unproved.

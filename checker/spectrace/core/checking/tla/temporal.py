@@ -1,12 +1,12 @@
 r"""Checks the temporal properties of a TLA+ model after its whole search.
 
-A property is violated if the graph of states has a *lasso*, a path into a cycle, that satisfies the
+A property is violated if the graph of states has a lasso, a path into a cycle, that satisfies the
 fairness but not the property. The check has four steps:
 
-1. Translate the fairness and the properties to formulas over *atoms*, which are their state
+1. Translate the fairness and the properties to formulas over atoms, which are their state
    predicates and actions (formulas.py).
 2. Get the graph, from the first search if possible. TLC looks for cycles in the graph that SYMMETRY
-   has reduced, which can give a wrong verdict. Here a *second search* finds the states without it,
+   has reduced, which can give a wrong verdict. Here a second search finds the states without it,
    unless the symmetry is proved (orbits.py).
 3. Look for a lasso in machine code (core/engines/native/liveness/).
 4. Replay the lasso with the reference evaluator, and evaluate the formulas on it again. Only a
@@ -19,9 +19,9 @@ holds, and otherwise steps 1 and 3 begin with a few of them.
 CONSTRAINT and VIEW are treated as by TLC. A VIEW merges states, so a lasso of the graph may be no
 behaviour. If its replay fails, the verdict is unknown.
 
-These steps evaluate expressions again, which matters for *effects* such as `TLCGet` and
-`RandomElement`. So they use the *plain* model of core/tla/effects.py, which lacks the effects whose
-values are known. A property is *exact* if no remaining effect bears on it. Any other is a key of
+These steps evaluate expressions again, which matters for effects such as `TLCGet` and
+`RandomElement`. So they use the plain model of core/tla/effects.py, which lacks the effects whose
+values are known. A property is exact if no remaining effect bears on it. Any other is a key of
 `EffectRule.obstacles`: it may be found violated, but is never said to hold.
 
 `confirm_temporal` is the audit of a `holds`: it repeats step 3 in Python (audit_temporal.py).
@@ -151,7 +151,7 @@ def confirm_temporal(
     """Checks the temporal properties again without machine code.
 
     Returns whether they were decided. Raises Refuted if one is violated. The work counts against
-    the *meter* that the caller has made active, which limits the cost of an audit.
+    the meter that the caller has made active, which limits the cost of an audit.
 
     searched: a reference search that has kept its graph; with None, one is run here.
     is_alone: there is no other check, so they are undecided if a condition lacks a value anywhere.

@@ -1,7 +1,7 @@
 r"""After a TLA+ search that passes, lists the parts of the spec that it has never used.
 
 A `holds` says little if a branch of `Next` is never taken, or if the invariant `P => Q` holds only
-because P is never true. The result lists such a *part* as not checked. There are four kinds
+because P is never true. The result lists such a part as not checked. There are four kinds
 (core/tla/vacuity/parts.py):
 
     Branches     the disjuncts of `Next`, and its actions after THEN, ELSE and the like
@@ -12,8 +12,8 @@ because P is never true. The result lists such a *part* as not checked. There ar
 An invariant is also listed if no step changes any of its variables, or those of one conjunct or
 conclusion, unless `Init` chooses each of them.
 
-The *route* to a part is a formula that is true when the part is used. It is turned into a state
-predicate, and a stored state that satisfies this is a *witness*. A *sweep* looks for the witnesses
+The route to a part is a formula that is true when the part is used. It is turned into a state
+predicate, and a stored state that satisfies this is a witness. A sweep looks for the witnesses
 of several predicates, in a sample of the states or in all.
 
 Parts are examined from the outside in, so nothing within an unused part is evaluated or listed. The
@@ -242,7 +242,7 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
         for name, parts in premises.items():
             # A property is reported for its most telling defect: an unused premise, else that it
             # claims nothing, else an unchanging subscript. Misspelt strings are added if there is
-            # no such defect, or only *intended* ones, such as a premise that a constant switches
+            # no such defect, or only intended ones, such as a premise that a constant switches
             # off.
             entries = list(report.excuse_by_log(report.list_vacuous(name, parts, is_used[parts])))
             if not entries and is_placeholder(parts.root):

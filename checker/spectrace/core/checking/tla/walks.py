@@ -1,9 +1,9 @@
 """The random walks of `simulate` through a TLA+ model: by machine code, or else in Python.
 
-The way to walk depends on the model's *effects*: operators that print, draw random values, use
+The way to walk depends on the model's effects: operators that print, draw random values, use
 files, or read and write registers (`TLCGet`, `TLCSet`). There are three ways:
 
-- A swarm (swarm.py) restarts walks in earlier states, and so needs a *pure* model: one whose steps
+- A swarm (swarm.py) restarts walks in earlier states, and so needs a pure model: one whose steps
   can be repeated and rearranged, since they depend on neither chance nor registers, and have no
   effects but harmless ones such as `Print`.
 - Plain walks in machine code (native_walks.py) allow effects. But they are repeated to be shown, so
@@ -14,7 +14,7 @@ A failure that machine code finds is reported only after the reference evaluator
 Only the counterexamples of a pure model are shortened.
 
 The `Inspector` answers questions about the model with the reference evaluator, and replays paths.
-`end` is the `perf_counter` time at which to stop, or None. The *level* of a state is its position
+`end` is the `perf_counter` time at which to stop, or None. The level of a state is its position
 in a walk, from 1. Temporal properties are checked in pauses between the walks, by a search for
 lassos in them (`WalkLiveness`); a walk is *unchecked* until that search has taken it.
 """

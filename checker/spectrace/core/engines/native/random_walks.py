@@ -1,6 +1,6 @@
 """Random walks in machine code, for `simulate` on instances that are too large to explore.
 
-The loop is a precompiled *kernel* (kernels/walks/random_steps.py), which calls the compiled
+The loop is a precompiled kernel (kernels/walks/random_steps.py), which calls the compiled
 functions of the spec on state vectors. Its arguments and counters are one array of words, `q`,
 whose indices are the constants `k.*`.
 

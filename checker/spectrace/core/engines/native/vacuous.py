@@ -1,7 +1,7 @@
 """Warns when an instance may have passed only because little was checked.
 
 There are two warnings: an action that never happened, with the guard that prevents it; and a
-property with an *antecedent* that is never true, such as A in `A implies B`, or "S is not empty"
+property with an antecedent that is never true, such as A in `A implies B`, or "S is not empty"
 for a `forall` over S. Each becomes a `NotChecked` entry of the result.
 
 run.py asks for them after a complete search. Both need a *sweep*: machine code evaluates some

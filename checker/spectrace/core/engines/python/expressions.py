@@ -13,7 +13,7 @@ Invariant: values and errors are those of the reference interpreter. There, a qu
 its body fails for any element. So a loop may end early only if the counter `checks`, of the places
 that can raise an error, has not grown while its body was written.
 
-The IR has no `and`, `or` or `implies`: they are `If` nodes. An *atom* is a text that is a name or a
+The IR has no `and`, `or` or `implies`: they are `If` nodes. An atom is a text that is a name or a
 number, and so can be used twice (lines.py). operators.py writes the plain operators, loops.py the
 domains of loops, and hoisting.py moves invariant expressions out of them.
 

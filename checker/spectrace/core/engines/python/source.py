@@ -11,7 +11,7 @@ increments x becomes roughly
         v0_x = (v0_x + 1)
         return {**S, 'x': v0_x}, SENT
 
-It returns the next state and the messages that it sent, or the *site*, the number of the statement
+It returns the next state and the messages that it sent, or the site, the number of the statement
 that disables it. FIELDS and SENDER belong to the message that a handler receives. The code follows
 one path, and calls `pick` at each `choose`, so its caller decides how to choose (choices.py).
 
@@ -44,7 +44,7 @@ from spectrace.core.spec.typed.traversal import reads
 class StatementWriter(ExpressionWriter):
     """Writes the function of an action.
 
-    The code of one process (`local`) leaves out assignments to the network, and to *ghosts*, the
+    The code of one process (`local`) leaves out assignments to the network, and to ghosts, the
     variables that exist only for checking.
 
     The base classes supply the means of writing (lines.py). `out` has the lines so far, and `env`

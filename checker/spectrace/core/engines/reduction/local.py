@@ -8,7 +8,7 @@ states that differ there must not be merged.
 The rewriting removes whatever touches the rest of the state:
 
 - Updates of the network are dropped; each `send` remains.
-- An assignment to a ghost becomes a *note*: the `send` of a pseudo-message with the local values
+- An assignment to a ghost becomes a note: the `send` of a pseudo-message with the local values
   that it reads. So a ghost that records `ballot` keeps states with different ballots apart,
   although the ghost itself is not computed.
 - An `if` that reads something outside the process may take either branch.
@@ -18,14 +18,14 @@ Where that is not enough, `NotIsolated` is raised, and the process stays unreduc
 graph.py runs the rewritten actions. Two local states are merged only if their steps make the same
 choices, send the same messages and notes, have the same errors, and lead to merged states.
 
-A variable is *keyed* if its process has several instances: it is then a map, and the process reads
-`x[self]`. A *hidden* variable is one that the checker adds. Its `hidden` says what it is for:
+A variable is keyed if its process has several instances: it is then a map, and the process reads
+`x[self]`. A hidden variable is one that the checker adds. Its `hidden` says what it is for:
 
     "network"   the messages in transit
     "fault"     crashes and other failures that the spec allows
     "bound"     whether a step leaves the bound of the search; it is treated like a ghost
 
-Apart from that label, to *fault* means to have an evaluation error. A *guard* is a `require` or a
+Apart from that label, to fault means to have an evaluation error. A guard is a `require` or a
 `choose`, either of which may disable a step. A handler's `discard` condition removes messages from
 a set network. `sent` is the spec's operator that asks whether a message has been sent.
 """

@@ -6,7 +6,7 @@
     DISCARD        removes the discarded messages
     CHECK_STEP     evaluates the bound and the step properties
 
-The first and the last work on a *node*: a state, a second copy of its variables, and the control
+The first and the last work on a node: a state, a second copy of its variables, and the control
 word. The copy is the outbox in the first, and the state before the step in the last.
 """
 

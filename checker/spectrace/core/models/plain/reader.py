@@ -1,6 +1,6 @@
 """Converts plain values into the values of a `.spec` model, guided by the expected type.
 
-A *plain* value is the JSON of a log or a Python object of the code under test. It must be converted
+A plain value is the JSON of a log or a Python object of the code under test. It must be converted
 before it can be compared with the spec's state: for the type `set[RM]`, `["RM1", "RM2"]` becomes a
 frozenset of two identities. A converter is built once for each type, from those of its parts.
 
@@ -66,7 +66,7 @@ class _WrongType(ConversionError):
 class PlainReader:
     """Makes a converter for each type of one instance. These raise ConversionError.
 
-    A *sort* is a type such as `Node`, whose members are its *identities*. Subclasses say which
+    A sort is a type such as `Node`, whose members are its identities. Subclasses say which
     identities there are, and add the notations of their own source, such as a log or a driver.
     """
 
@@ -355,7 +355,7 @@ def _convert_dictionary(
 class _MapConverter:
     """Converts a dict, a list of pairs, or a list that is indexed from 0, into a map.
 
-    Every key must be given, except in a *sparse* map, one over a huge range, where the key `REST`
+    Every key must be given, except in a sparse map, one over a huge range, where the key `REST`
     has the value of all others. The same keys tend to come again and again, so they are remembered
     in `usual_keys`, each with its plain form, and then only the values are converted.
     """

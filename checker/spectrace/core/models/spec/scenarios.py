@@ -5,7 +5,7 @@ any other steps. A spec declares scenarios as possible or impossible, which `spe
 verifies, and users type them for `spectrace scenario` and the explorer.
 
 The scenario is compiled into the instance as a line counter (the variable `LINES`), and an ordinary
-search explores this *product*. Passing the last line violates an invariant of the product, so the
+search explores this product. Passing the last line violates an invariant of the product, so the
 counterexample is the wanted trace. If that never happens, the guard that blocks the scenario is
 reported.
 

@@ -8,10 +8,10 @@ A state has three forms here:
 
     State      a dict from the names of the variables to TLA+ values, as `machine` takes it
     row        the state vector, a tuple of those values, for the evaluator: `machine.key(state)`
-    TlaState   an *exported* state: a dict of Python values, for users. These lose the
+    TlaState   an exported state: a dict of Python values, for users. These lose the
                difference between a string and a model value, so it carries its vector along
 
-The `origin` of a step, property or expression is the evaluator's own object for it. A *level* is
+The `origin` of a step, property or expression is the evaluator's own object for it. A level is
 the position of a state in its trace, from 1. A spec can read it as `TLCGet("level")`, so the
 evaluator is given the level before a step or property of a trace is evaluated again.
 """

@@ -4,7 +4,7 @@ Every output format (HTML, SVG, Mermaid, PlantUML) renders a `Diagram`. It is bu
 of an instance, or from a trace file in ITF, a JSON format that other tools write too. Where such a
 file does not say who takes a step, that is guessed from its label and its changes.
 
-A *location* is a part of the state that is shown by itself, such as `log[N1].term`. The *event* of
+A *location* is a part of the state that is shown by itself, such as `log[N1].term`. The event of
 a step says who takes it, and which messages it receives and sends. Steps are numbered from 1.
 """
 

@@ -2,7 +2,7 @@
 
 The page is a table with one row for each step: its number, its slice of the actors' lanes, and a
 summary. A panel beside it has the details of the selected step, and the state after it, which
-page.js computes from the first state and the changes in `script_data`. A *location* is one line of
+page.js computes from the first state and the changes in `script_data`. A location is one line of
 that state, such as `log[N1].term`. What a reader can hide has its variable in `data-v`.
 """
 

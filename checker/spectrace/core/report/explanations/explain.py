@@ -3,7 +3,7 @@
 This is the text below a counterexample, and the reason given for a disabled action. The condition
 is taken apart along what decides its value: a false `forall` by its first counterexample, a false
 `and` by its first false operand, a call by the body of its definition. For
-`forall n: Node. term[n] <= 2` that gives the valuation `n = Node1`, and the *leaf* `term[n] <= 2`
+`forall n: Node. term[n] <= 2` that gives the valuation `n = Node1`, and the leaf `term[n] <= 2`
 with the value `term[n] = 3`.
 
 The reference interpreter evaluates everything again, in the state that an engine found. `env` has

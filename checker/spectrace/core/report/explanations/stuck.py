@@ -1,15 +1,15 @@
 """Explains why an action of a `.spec` is disabled in a state, or where it has an evaluation error.
 
 The report of a deadlock and the explorer list, for each action, the guard that is false and the
-values in it. The report of an evaluation error, a *fault* in the names here, shows the operands of
+values in it. The report of an evaluation error, a fault in the names here, shows the operands of
 the operation that fails.
 
-A *run* of an action is one execution of its body, for one choice of its arguments, its message and
+A run of an action is one execution of its body, for one choice of its arguments, its message and
 each `choose`. The reference interpreter yields only the runs that succeed. This module follows the
 control flow itself, to see where the others end. `env` has the values of the local names, and
 `world` the state as the run has changed it so far.
 
-The *fault model* is something else: the crashes, losses and Byzantine processes that an instance
+The fault model is something else: the crashes, losses and Byzantine processes that an instance
 declares. It adds guards that have no source text, so these get fixed descriptions.
 """
 

@@ -11,7 +11,7 @@ Each statement becomes a conjunct, with the translation of the remaining ones be
 `scope` says which text stands for the current value of each variable. A choice becomes `\E`, and a
 `for` is unrolled, or else recursive.
 
-The action is *lowered* first (../../spec/lower/lowering.py): sends become assignments, parameters
+The action is lowered first (../../spec/lower/lowering.py): sends become assignments, parameters
 and the received message become choices, and a `Check` precedes whatever may have an evaluation
 error. If a check fails, the step sets the added variable `fault` and changes nothing else.
 

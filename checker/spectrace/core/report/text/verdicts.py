@@ -3,7 +3,7 @@
 A verdict always comes with its scope: the number of states, whether these are all, and the
 symmetry, bound and limits that applied.
 
-The *headline* of a report is the verdict followed by a *claim*, which states that scope or names
+The headline of a report is the verdict followed by a claim, which states that scope or names
 the failure:
 
     holds: all 80 reachable states up to symmetry of RM, exhaustive
@@ -12,7 +12,7 @@ the failure:
 The lines below it give the conditions and the cost.
 
 The verdict SPEC_FAULT is an evaluation error, such as an index out of range. It has nothing to do
-with the *faults* that an instance allows, such as crashes.
+with the faults that an instance allows, such as crashes.
 """
 
 from __future__ import annotations

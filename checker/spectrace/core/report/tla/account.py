@@ -3,7 +3,7 @@
 A pass should not claim too much. So its report has a `NotChecked` entry (base/not_checked.py), with
 a reason and a remedy, for each formula of the configuration that was not used, for the states that
 a constraint or a VIEW left out, and for each action that was never taken. With `--strict`, an entry
-makes the pass fail unless it is *intended*: the user has asked for the omission, or it is harmless.
+makes the pass fail unless it is intended: the user has asked for the omission, or it is harmless.
 `intend` makes such an entry.
 """
 

@@ -7,7 +7,7 @@ set.
 
 The search records only the failure and its behaviour. The explanation is computed here on demand,
 by evaluating formulas again (explain.py), within a time limit so that it cannot hold up the
-verdict. A *trace spec* is a module that reads a log and checks that the spec can follow it. For one
+verdict. A trace spec is a module that reads a log and checks that the spec can follow it. For one
 of these, the report explains the *dead end*: the entry of the log at which no step is possible
 (trace_specs.py).
 """
@@ -75,7 +75,7 @@ class TlaReport(SearchReport):
     `model.init` is None if the configuration names no behaviour, so that only assumptions are
     checked. `result.cut` and `result.excluded` count the transitions and the initial states that
     the constraints (`model.bounds`) have left out. `result.viewed` says that states with the same
-    VIEW were merged. The *configuration* is the .cfg file.
+    VIEW were merged. The configuration is the .cfg file.
 
     `caveat` (about PlusCal) and `caveats` (about temporal properties) are unrelated.
     """

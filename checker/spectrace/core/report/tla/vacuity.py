@@ -1,8 +1,8 @@
 r"""Words the warnings about branches of `Next` and premises of properties that a search never used.
 
-A property holds *vacuously* if the situation that it is about never occurs, as `P => Q` does when P
+A property holds vacuously if the situation that it is about never occurs, as `P => Q` does when P
 is always false. After a TLA+ check has passed, tla/vacuity/ looks for such unused pieces of text.
-This module turns each into an *entry* of the result's `not_checked` (base/not_checked.py): a
+This module turns each into an entry of the result's `not_checked` (base/not_checked.py): a
 subject, a reason and a remedy, which the report prints and which makes `--strict` fail.
 
 Each piece is a `Part`. For the branch `B` in `up /\ (A \/ B)`, it has:
@@ -12,7 +12,7 @@ Each piece is a `Part`. For the branch `B` in `up /\ (A \/ B)`, it has:
     route    the formula that would be true if it were used, here `up /\ B`
 
 A branch that is never taken is reported by the name of its action. If it has none of its own, it
-is reported by its line, which for PlusCal is the line of the algorithm. An entry is *intended*,
+is reported by its line, which for PlusCal is the line of the algorithm. An entry is intended,
 and so passes `--strict` and is only summed up, if:
 
 - a constant *switches off* the part, as `Lossy = FALSE` does for `Lossy /\ Drop`;
@@ -110,7 +110,7 @@ class VacuityReport:
 
     @cached_property
     def _switches(self) -> Switches:
-        """The finder of *switches*: conditions on constants, such as `Lossy`, that rule out a part.
+        """The finder of switches: conditions on constants, such as `Lossy`, that rule out a part.
 
         Its `find(route)` gives the text of such a condition. After `switch_off(actions, switch)`,
         it also blames that switch for a route that needs a variable or string which only those

@@ -2,7 +2,7 @@
 
 The form is meant to be easy to read: a set is a sorted array, a map is an object, and a message is
 an object with its type under the key `message`. An identity is given by its name, such as `RM1`. In
-a running cluster, an identity may stand for a JSON value, its *data*, which is then given instead.
+a running cluster, an identity may stand for a JSON value, its data, which is then given instead.
 """
 
 from __future__ import annotations

@@ -3,14 +3,14 @@
     7          {"#bigint": "7"}
     a set      {"#set": [...]}, and likewise "#tup" for a tuple
     a map      {"#map": [[key, value], ...]}
-    an option  a *variant*, such as {"tag": "Some", "value": ...}; so is a message
+    an option  a variant, such as {"tag": "Some", "value": ...}; so is a message
 
 Each value is written in one form, but other tools use several. So reading depends on the expected
 type: a tuple may be a list, a record may be a map from strings, and an option may be a variant of
 any name.
 
-An identity is written as its name. A *sparse* map lists only the keys whose values differ from a
-default, as `{"else": default, "keys": {"#map": [...]}}`. A *unit* is the empty content of a variant
+An identity is written as its name. A sparse map lists only the keys whose values differ from a
+default, as `{"else": default, "keys": {"#map": [...]}}`. A unit is the empty content of a variant
 such as `None`.
 """
 

@@ -1,6 +1,6 @@
 """Builds an Instance, the finite transition system that engines search, from a Model and sizes.
 
-A Model is a type-checked `.spec` whose sorts and parameters have no values yet. To *bind* it is to
+A Model is a type-checked `.spec` whose sorts and parameters have no values yet. To bind it is to
 give them values: with `Node = 3`, the sort has three identities, and `set[Node]` becomes a finite
 type. The values come from an `instance` declaration of the spec. The network and the faults become
 further variables and actions, and the abstract spec of a refinement becomes an instance of its own.
@@ -106,7 +106,7 @@ def bind(
     builder: a subclass that builds it in another way.
     """
     decl = find_declaration(model, name)
-    # An instance may choose another kind of network, and may hide *ghosts*, the variables that only
+    # An instance may choose another kind of network, and may hide ghosts, the variables that only
     # serve properties. `whole` has the chosen network. `model` also lacks the hidden ghosts and the
     # properties that read them; it is an error if the instance names such a property.
     whole = model.carried(decl)

@@ -1,6 +1,6 @@
 """Specializes the types, expressions and statements of a spec for one choice of sizes.
 
-The input is from a Model, in which parameters have no values yet, and *sorts* no sizes. The output
+The input is from a Model, in which parameters have no values yet, and sorts no sizes. The output
 is for an Instance (bind.py), in which every type is finite, as the engines need.
 
 Parameters become constants and calls are inlined. Every expression is typed again, bottom up, with

@@ -1,6 +1,6 @@
 """Rewrites the actions of an instance so that its `bound` becomes a test on one state.
 
-A bound is like TLC's CONSTRAINT: a step to a state in which it is false is *cut*, and that state is
+A bound is like TLC's CONSTRAINT: a step to a state in which it is false is cut, and that state is
 not explored. Engines know only this test (../semantics/bounds.py). Two other kinds of step must be
 cut too. They set the hidden Boolean variable BEYOND, and the bound is extended by `not BEYOND`:
 

@@ -6,7 +6,7 @@ is chosen in the initial state, and never changes.
 
 The other faults are `stop`, after which a process takes no more steps, and the `loss` and
 `duplication` of messages in a bag or fifo network. In a tcp network, `disconnect`, `crash` and
-`stop` break connections (connection_faults.py). The number after `<=` is the fault's *budget*.
+`stop` break connections (connection_faults.py). The number after `<=` is the fault's budget.
 The actions are built as statements of the IR, as if the user had written them; a `#` in a local
 name keeps it apart from the user's names.
 

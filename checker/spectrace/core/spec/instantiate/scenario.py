@@ -1,6 +1,6 @@
 """Turns a scenario into an instance of its own, so that any engine can decide if it is possible.
 
-A scenario lists steps as counterexamples print them. Each *line* is a step, an `expect` with a
+A scenario lists steps as counterexamples print them. Each line is a step, an `expect` with a
 condition, or `...` for any number of other steps:
 
     scenario handed_over

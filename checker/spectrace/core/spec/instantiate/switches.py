@@ -123,7 +123,7 @@ def find_premise_params(
                 params = _falsifying_params(premise, written) if premise.type == BOOL else ()
             if params:
                 return tuple(dict.fromkeys(params))
-    # Otherwise look for *frozen* variables, which only disabled actions assign. They explain the
+    # Otherwise look for frozen variables, which only disabled actions assign. They explain the
     # antecedent if its conjuncts about them are never true. `writers` has, for each action that
     # assigns a variable, the parameters that disable it, or () if none do.
     writers: dict[str, list[tuple[str, ...]]] = {}

@@ -4,7 +4,7 @@ It indents by four spaces, separates groups of declarations by a blank line, bre
 keeps comments in place. Formatting is idempotent.
 
 This module walks the syntax tree and decides the structure of blocks. printing/ formats each line
-as a *document* (`Doc`), which is text with the places where it may break. The tree has no comments,
+as a document (`Doc`), which is text with the places where it may break. The tree has no comments,
 so each line is written with its source line number, by which `LineWriter` puts the comments back.
 """
 

@@ -94,7 +94,7 @@ def load_model(source: Source, above: tuple[Path, ...] = (), refined: bool = Tru
     """The model a text declares. Raises SpecErrors with everything that is wrong with it.
 
     above: the chain of specs that refine this one.
-    refined: whether to read its *abstract specs*, the files that its `refines` declarations name.
+    refined: whether to read its abstract specs, the files that its `refines` declarations name.
     """
     reading = read_text(source, above, load_file if refined else None)
     if reading.errors:

@@ -8,7 +8,7 @@ An entry is used only if building it again would give the same:
 - The files that a spec imports or refines are known only after loading, so they cannot be in the
   key. A model lists them with their texts, and `_is_current` compares these with the files.
 
-A *stored* source, as the nodes of a cluster get it, carries its modules in `Source.imported`. Its
+A stored source, as the nodes of a cluster get it, carries its modules in `Source.imported`. Its
 key includes them (`packed`), and no file is compared.
 """
 

@@ -4,7 +4,7 @@
 warnings). One table holds all global names except those of messages, actions, properties and
 instances, which never occur as values.
 
-The *key* of a variable or definition is its name in the model: `x`, or `P.x` if two kinds of
+The key of a variable or definition is its name in the model: `x`, or `P.x` if two kinds of
 process declare an `x`. The lines of imported modules are numbered from multiples of
 LINES_PER_MODULE, so a span shows whether it is in the spec's own file.
 """

@@ -11,7 +11,7 @@ A mapping expression is typed in the scope of a property, and may also name the 
 abstract spec. If both specs declare an enum member or record of the same name, the expected type
 decides which is meant, and a value of this spec's type is converted (conversion.py).
 
-Throughout, *this spec* is the refining one. `s.*` are nodes of the syntax tree, `ir.*` typed
+Throughout, this spec is the refining one. `s.*` are nodes of the syntax tree, `ir.*` typed
 expressions, and `m.*` declarations of a checked spec. `names` is this spec's symbol table, and
 `names.uses` the index by which editors go from a name to its declaration; an `ExternalDecl` points
 into the abstract spec. Errors are collected in `report`, not raised. What has an error gets the

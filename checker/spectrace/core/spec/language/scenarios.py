@@ -14,7 +14,7 @@ Elsewhere in a spec the identities of a sort have no names, as they are intercha
 is the second of the sort RM, and a name that the instance gives to an identity is that identity.
 
 A *kind* of process is one `process` declaration. Its `ident` is the type of its identities (a sort,
-an enum or a range), or None for a `single process`. A *choice* is a value that a step picks with
+an enum or a range), or None for a `single process`. A choice is a value that a step picks with
 `choose`, which a line can fix as in `RM1: Propose, choosing v = a`.
 
 `s` has the syntax tree, and `m` the typed model. `report.error(code, text, span, expected, hint)`

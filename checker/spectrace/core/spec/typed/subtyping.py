@@ -9,8 +9,8 @@ There are two relations. `fits` is what the type checker demands. It ignores ran
 `is_subtype` respects them, and so tells when that check is not needed. `0..5` fits `0..3`, but is
 not a subtype of it.
 
-A union, `A or B`, has records as its *variants*. The ends of a range and the capacity of a
-collection are *bounds*, annotated as `Any` here. A bound is an int, None for no limit, or an
+A union, `A or B`, has records as its variants. The ends of a range and the capacity of a
+collection are bounds, annotated as `Any` here. A bound is an int, None for no limit, or an
 expression over the spec's parameters, which has a value only in an instance. `types.card` counts
 the values of a type, and raises `Infinite` if it cannot.
 """

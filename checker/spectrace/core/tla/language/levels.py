@@ -2,7 +2,7 @@
 
 The level of an expression says whether it is a constant, a state function, an action or a temporal
 formula. That of a definition depends on its arguments, so an `Estimate` is a least level together
-with the parameters and declarations that can raise it. A use of these also sets a *limit*:
+with the parameters and declarations that can raise it. A use of these also sets a limit:
 `Changed(v) == v' # v` limits v to a state function, and so `Changed(x')` is an error at the call.
 
 Each definition is thus examined once, and never expanded. An INSTANCE is treated like a call whose

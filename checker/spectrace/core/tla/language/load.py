@@ -1,9 +1,9 @@
 """Loads a TLA+ module with its TLC configuration, and builds the `Model` that is checked.
 
 The modules are parsed and resolved first (modules.py). Each name in the configuration, such as the
-`Safe` of `INVARIANT Safe`, is then *expanded* to a term: an expression with all definitions and
+`Safe` of `INVARIANT Safe`, is then expanded to a term: an expression with all definitions and
 configured constants inlined (expand.py). Its level is checked, so that an invariant is no action,
-for example. Last, the term is *finished*: its primes are pushed down to the variables (primes.py),
+for example. Last, the term is finished: its primes are pushed down to the variables (primes.py),
 and its recursive functions are closed (functions.py). Together these terms make a `Model`.
 
 `LoadedSpec` keeps the scope of the root module as well, because further expressions are made later,
@@ -122,7 +122,7 @@ def load(
         note_inputs(Path(config or own_config))
         # The entries that a PlusCal algorithm implies go only into the spec's own configuration.
         is_own = config is None or Path(config).name in (own_config.name, own_config.stem)
-        # A PlusCal algorithm that is translated in memory *implies* entries such as `SPECIFICATION
+        # A PlusCal algorithm that is translated in memory implies entries such as `SPECIFICATION
         # Spec`, so it needs no configuration file.
         if root.implied and not (config or config_text or _has_config(path, source)):
             config_text = ""

@@ -3,7 +3,7 @@
 Loading is recursive: while the resolver (resolve.py) binds the names of one module, it calls
 `ModuleLoader.find` for each module that is named there.
 
-The standard and community modules need no files. Most of their operators are *native*: they are
+The standard and community modules need no files. Most of their operators are native: they are
 Python functions (semantics/builtins.py), with one symbol each. A user's own copy of such a module
 is read in its place. But the operators of the standard modules, and the others that TLC computes in
 Java, stay native even then.

@@ -100,7 +100,7 @@ def _fields(node: Node, name: str) -> list[Node]:
 class _Reader:
     """Reads the nodes of one module. `any_numbers`: skip numerals, so that none is too large.
 
-    A *unit* is a declaration, definition or statement in a module or a LET. The `arities` of an
+    A unit is a declaration, definition or statement in a module or a LET. The `arities` of an
     operator have an entry for each parameter: 0 for a value, and otherwise the arity of the
     operator that it takes. So `F(x, G(_, _))` has `(0, 2)`.
     """

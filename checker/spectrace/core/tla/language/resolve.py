@@ -4,7 +4,7 @@ It fills in the syntax tree (syntax.py) in place: the `symbol` of each reference
 exports of the module. TLA+ defines a name before its use, so one pass with a growing scope
 suffices. RECURSIVE enters a definition early.
 
-Defining a name twice is an error, with two exceptions. Of two imports with the same *form* (both
+Defining a name twice is an error, with two exceptions. Of two imports with the same form (both
 declarations or both definitions, with the same parameters), the first stays, as in SANY, the parser
 of TLC. And a spec may define a name of a built-in community module such as SequencesExt, which may
 have gained it after the spec was written. The built-in operator is then shadowed, and
@@ -12,7 +12,7 @@ have gained it after the spec was written. The built-in operator is then shadowe
 
 A symbol's `arities` has a number for each parameter: `Op(x, F(_, _))` has (0, 2). An INSTANCE wraps
 the symbols that it imports, and `original_of` unwraps them. A `Native` symbol is an operator of a
-built-in module. A user may also have a *copy* of such a module, as a `.tla` file of the same name.
+built-in module. A user may also have a copy of such a module, as a `.tla` file of the same name.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """The syntax tree of a TLA+ module, and the symbols that its names refer to.
 
-A `Module` is a list of *units*: declarations, definitions, instances and so on. Their bodies are
+A `Module` is a list of units: declarations, definitions, instances and so on. Their bodies are
 `Expression`s, in which each use of a name or an operator is a `Reference` to a `Symbol`. Nodes are
 compared by identity.
 

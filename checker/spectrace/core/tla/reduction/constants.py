@@ -9,7 +9,7 @@ Only the values matter: `{a, b}` is symmetric though `a` is not, and `CHOOSE n \
 singles out one node and leaves the others alike. A constant that is infinite, costly or undefined
 is taken apart like any other term, which can only find less symmetry.
 
-The same walk finds the *unknown* operators: those outside of constants that operators.py does not
+The same walk finds the unknown operators: those outside of constants that operators.py does not
 list as symmetric. A single one prevents the reduction.
 """
 

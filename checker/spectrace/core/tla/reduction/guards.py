@@ -72,7 +72,7 @@ class Guards:
     """Guards the terms of a model. moved: the model values that the search permutes.
 
     A term is guarded according to its role: by `_guard_claim` if it must be true, by
-    `_guard_action` if it is *solved* for the values of primed variables, and otherwise by `_guard`.
+    `_guard_action` if it is solved for the values of primed variables, and otherwise by `_guard`.
     Each is the cached form of the method whose name ends in `_anew`, since terms share subterms.
 
     A quantifier has the operands (set, body), and its bound name in `data`. `Kind.NEXT` is a primed

@@ -3,11 +3,11 @@
 That option permutes model values to reduce the states, which is sound only if no operator tells
 them apart. There are three classes:
 
-- A *symmetric* operator, such as `Append`: permuting its arguments permutes its result.
+- A symmetric operator, such as `Append`: permuting its arguments permutes its result.
 - One that takes the elements of a set in order, such as `SetToSeq` or CHOOSE.
 - One that spells out names, such as `ToString`.
 
-The last two get a *guard*, a check during the search that they meet no permuted values where that
+The last two get a guard, a check during the search that they meet no permuted values where that
 matters (guards.py). An operator that is in none of these tables prevents the reduction, unless it
 is part of a constant. So a new operator is harmless until somebody lists it.
 """

@@ -6,13 +6,13 @@ a and c can be swapped by swapping each with b, and swaps generate all permutati
 uses `Node = {a, b, c}` and `Boss = a`, the set `{b, c}` is left.
 
 What the text cannot show, such as that a CHOOSE never picks among nodes, is checked during the
-search by *guards* (guards.py). When one fails for a value, that value's set is given up as a whole,
+search by guards (guards.py). When one fails for a value, that value's set is given up as a whole,
 and the caller searches again. The reason for each loss is kept for the report.
 
 Sets are added to a SYMMETRY of the .cfg file only if that is proved: each of its permutations is
 among the symmetries that were found.
 
-A *constant* is any largest subterm that does not depend on the state, and not only a CONSTANT.
+A constant is any largest subterm that does not depend on the state, and not only a CONSTANT.
 """
 
 from __future__ import annotations

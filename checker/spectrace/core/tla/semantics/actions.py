@@ -1,6 +1,6 @@
 r"""Finds the states that satisfy a TLA+ action or initial predicate, as TLC does and in its order.
 
-This is the part of the Python evaluator that generates states. It works on an *environment*: a
+This is the part of the Python evaluator that generates states. It works on an environment: a
 dict from variables, primed variables and bound names to their values. A *way* to satisfy a formula
 is an environment in which the formula has given values to further variables.
 
@@ -13,7 +13,7 @@ x' = 1, 2, 1 and 2:
 
 Each term is translated once into a closure of one of two sorts. A *solver* yields all ways, and
 copies the environment where it branches. Most conjuncts, such as `x' = x + 1`, have at most one
-way. They become a *step*, which changes the environment in place and returns whether it holds. The
+way. They become a step, which changes the environment in place and returns whether it holds. The
 initial predicate is solved in the same manner, for unprimed variables.
 
 The meaning of `term.data` and `term.operands` depends on the kind of the term (see `Kind` in

@@ -1,6 +1,6 @@
 r"""Finds the *candidates* of a large set: a subset with all the elements that may pass a condition.
 
-The condition is a list of conjuncts, its *tests*. A rule uses those that hold part by part:
+The condition is a list of conjuncts, its tests. A rule uses those that hold part by part:
 
     s \in SUBSET S      \A e \in s : P(e)      leaves SUBSET {e \in S : P(e)}, like s \subseteq T
                         T \subseteq s          leaves the subsets that include T, like x \in s
@@ -54,7 +54,7 @@ CARDINALITY = "FiniteSets!Cardinality"
 
 
 class Selection(NamedTuple):
-    """Candidates in *layers*. The elements of a layer come before those of a greater index."""
+    """Candidates in layers. The elements of a layer come before those of a greater index."""
 
     name: Term
     """The bound name for the index, which is a size or a length if there are several layers."""

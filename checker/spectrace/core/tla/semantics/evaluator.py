@@ -6,7 +6,7 @@ confirms the counterexamples that it finds.
 
 `Evaluator` is the front of two translators from terms (terms.py) to closures: expressions.py for
 values, and actions.py for formulas that give variables their values. A state is a tuple with the
-value of each variable. The closures work on an *environment* instead: a dict from the terms for `x`
+value of each variable. The closures work on an environment instead: a dict from the terms for `x`
 (VARIABLE), `x'` (NEXT) and bound names (BOUND) to their values.
 """
 

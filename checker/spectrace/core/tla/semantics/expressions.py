@@ -1,15 +1,15 @@
 r"""Evaluates TLA+ expressions, by translating each term (terms.py) once into a Python closure.
 
 This is the half of the reference evaluator that computes values; actions.py finds next states. A
-closure takes an *environment*, which maps variables (VARIABLE), primed variables (NEXT) and bound
+closure takes an environment, which maps variables (VARIABLE), primed variables (NEXT) and bound
 names (BOUND) to their values, and never changes it. A term of some kind is translated by the
 method `_translate_<kind>`, unless `_STRICT` has a function for it. `strict` makes a closure that
 evaluates all operands, applies a function, and adds the term to any error (closures.py).
 
 Definitions are inlined, so a LET that is used twice would be evaluated twice. A costly term
-therefore remembers its results in a *memo*, by the values of its free names.
+therefore remembers its results in a memo, by the values of its free names.
 
-Sets such as `SUBSET S` are *lazy*: they keep their form instead of listing their elements
+Sets such as `SUBSET S` are lazy: they keep their form instead of listing their elements
 (sets.py). Before a value goes into another one it is *settled*: a small lazy set is listed.
 
 A term has a `kind`, `operands`, and `data`, whose meaning depends on the kind:

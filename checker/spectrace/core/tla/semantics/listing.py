@@ -1,6 +1,6 @@
 """Lists a large set for a binder of the reference evaluator, or for a choice in an action.
 
-Only the *candidates* are listed (candidates.py), and the caller evaluates its whole formula for
+Only the candidates are listed (candidates.py), and the caller evaluates its whole formula for
 each. A small set is listed whole, so that an audit can test those rules against it. If a listing
 takes long, the user is told which it is.
 """

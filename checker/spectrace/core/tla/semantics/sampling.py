@@ -8,7 +8,7 @@ those that are tried. With TLC's option `-generate`, each disjunction and `\E` i
 tried in random order too, up to the first step. That is `draws_values`.
 
 Compiled code makes the same choices from the same seed, so that the evaluator can repeat its
-walks. That is why this file has its own generator and shuffle. A *way* is one assignment of
+walks. That is why this file has its own generator and shuffle. A way is one assignment of
 variables that satisfies a formula (actions.py).
 """
 

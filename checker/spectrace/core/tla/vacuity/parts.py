@@ -26,7 +26,7 @@ A part is a piece of text. If its definition is used in several places, its rout
 disjunction of the routes through them, since a helper need not take each of its branches for each
 caller.
 
-A *witness* of a part is a state or step in which its route is true. Terms are interned, so `is`
+A witness of a part is a state or step in which its route is true. Terms are interned, so `is`
 compares them. Besides `Level.ACTION`, the level of a formula with primes, there is `Kind.ACTION`:
 a wrapper that only names its first operand. A `Location` is where a term is written. It also says
 where the operands stood before definitions were expanded: in `parts` for AND and OR, and in `arms`

@@ -4,7 +4,7 @@ With `per = "Order"`, `validate` and `watch` check each order, a *key*, in an in
 that one. A spec with a counter of all orders would then get wrong verdicts, so it is refused. The
 check is on the text, and errs on the side of refusing:
 
-- A variable is a constant, or consists of one *slice* for each key, as a map from orders does.
+- A variable is a constant, or consists of one slice for each key, as a map from orders does.
 - An action concerns one key, which a parameter, its process, its message or a `choose` gives. It
   reads and changes only the slices of that key.
 - A message or a fault belongs to one key, and a property is a conjunction over the keys.

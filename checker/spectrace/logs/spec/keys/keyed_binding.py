@@ -5,9 +5,9 @@ million short logs, in an instance that has one order. That is valid only if the
 So whatever would couple them is refused, such as a budget of faults, or a comparison that reads
 several keys.
 
-Apart from its key, one line is much like another. A *reading* is what a line says with the key left
+Apart from its key, one line is much like another. A reading is what a line says with the key left
 out: `{"ev": "pay", "order": "a"}` and `{"ev": "pay", "order": "b"}` have the same one. It is
-decoded once for all lines with the same *signature*, which consists of the line's rule and the
+decoded once for all lines with the same signature, which consists of the line's rule and the
 values of the other fields that the rule uses. keyed_search.py caches its results by reading.
 """
 

@@ -1,6 +1,6 @@
 """Checks that the step properties of a spec can be checked for each key by itself.
 
-With `per = "Order"`, each order, a *key*, is checked in an instance of its own, which sees only the
+With `per = "Order"`, each order, a key, is checked in an instance of its own, which sees only the
 steps of that key. In the whole system, a step of one key is a stuttering step of every other. So
 `count'[o] > count[o]` for all orders may hold in each small instance, but fails as soon as there
 are two orders.

@@ -10,7 +10,7 @@ There are no symbols for the next state. The goal is evaluated in the state at t
 which consists of terms over the first one. A `Formula` has a Z3 term for each polarity, and `.pos`
 is the one to assert.
 
-Maps are often encoded as relations (terms/state.py). Their *totality*, that every key has a value,
+Maps are often encoded as relations (terms/state.py). Their totality, that every key has a value,
 puts an `exists` below a `forall`, on which the solver may not terminate. So `formulas` asserts it
 only for the constants of the path, and the full axioms are kept in `last_axioms`.
 
@@ -98,8 +98,8 @@ class Encoding:
                     `defined` the condition that it has no evaluation error
         initially   such a translator for the initial state, and the conditions on its choices
 
-    In `start_faults`, `_step_bound_faults` and the query FAULT, a *fault* is an evaluation error,
-    such as a division by zero, and not a crash. A *cell* is the value of a variable for one
+    In `start_faults`, `_step_bound_faults` and the query FAULT, a fault is an evaluation error,
+    such as a division by zero, and not a crash. A cell is the value of a variable for one
     process.
     """
 
@@ -422,7 +422,7 @@ class Encoding:
     def _local_totality(self, asserted: list[Any]) -> list[Any]:
         """The axioms of totality in `last_axioms`, instantiated only at the constants of a VC.
 
-        A *lookup* is a map that is encoded as a relation, and `lookup.at(keys, x)` says that its
+        A lookup is a map that is encoded as a relation, and `lookup.at(keys, x)` says that its
         value at `keys` is x. With a fresh constant x, that says that there is a value. The network
         has such an axiom for each pattern of a message that has wildcards.
         """

@@ -18,7 +18,7 @@ Errors of evaluation are ignored here; expr.py builds the conditions under which
 
 A quantifier ranges over a whole type, and is restricted to its domain. But the solver is bad at
 guessing values, so `forall y in {f(x) for x in S}. P(y)` becomes `forall x in S. P(f(x))`. A
-*family* of quorums, as `quorum Majority of Node` declares it, is a sort of its own, with a relation
+family of quorums, as `quorum Majority of Node` declares it, is a sort of its own, with a relation
 for the members. Definitions are inlined unless they are recursive.
 
 Ranges of numbers are first tried as total orders, and `theory.numbers` is false. What needs
@@ -331,7 +331,7 @@ class Evaluator(UnboundedOperators):
             {a, b}                  nothing: the body is repeated for a and for b
             a union with an image   what each operand needs by itself
             d.items()               a key
-            {f(x) for x in S}       x, not its *image* f(x); likewise for a filtered set of sets
+            {f(x) for x in S}       x, not its image f(x); likewise for a filtered set of sets
             anything else           a value of the elements' type that is in the domain
         """
         is_universal = kind == "forall"

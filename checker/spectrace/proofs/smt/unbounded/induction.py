@@ -13,7 +13,7 @@ is the name of the property. These kinds of query (../plan.py) get special treat
 The logic is undecidable, and success often depends on leaving things out. So each VC gets several
 attempts, the cheapest first:
 
-1. if the encoding has integers, E-matching (matching.py) on the lemmas that the *hints* name, which
+1. if the encoding has integers, E-matching (matching.py) on the lemmas that the hints name, which
    are comments such as `# A uses B, C` in the spec;
 2. a short call of the solver with *local totality*: maps, which are often encoded as relations, are
    known to have a value only at the constants of the VC;

@@ -6,7 +6,7 @@ solver only matches these, to a limited depth. Its steps are limited instead of 
 the load of the machine does not matter. This never refutes a query.
 
 The unit of work is a `Case`, the verification condition (VC) of one path through an action, which
-ends with the negated goal. The *hypotheses* in it are the lemmas and invariants. An `Attempt` says
+ends with the negated goal. The hypotheses in it are the lemmas and invariants. An `Attempt` says
 which of them to use, and with how much effort (solving/hints.py). All paths share the axioms and
 hypotheses, so these are translated only once.
 """

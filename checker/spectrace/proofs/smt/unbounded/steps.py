@@ -1,6 +1,6 @@
 """Runs the actions and faults of a spec symbolically, for a proof for any size.
 
-Execution starts in an arbitrary state, and yields *paths*, each with a condition and a new state
+Execution starts in an arbitrary state, and yields paths, each with a condition and a new state
 (paths.py). Parameters, the received message and choices are fresh constants of the solver. A path
 forks at an `if`, and for each variant of such a value: an optional parameter is either `none` or a
 constant. Where an evaluation error is possible, a further path goes to `self.faults`, and the proof
@@ -204,7 +204,7 @@ class SymbolicExecutor(SymbolicLoops):
     def _in_network(self, message: str, values: list[Value]) -> Formula:
         """Returns the formula that a message with these fields is in the network.
 
-        A field that is None may be anything. `self.net` takes the *tag* of each field's
+        A field that is None may be anything. `self.net` takes the tag of each field's
         variant, such as "none", and the solver's terms for the scalars of which the fields
         consist.
         """

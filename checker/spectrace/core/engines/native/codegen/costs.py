@@ -4,7 +4,7 @@ Sets are small and their possible elements are known, so a quantifier or a loop 
 That code runs faster, but it takes longer to compile, and the sizes of nested loops multiply. So a
 loop is unrolled only if its copies fit a budget.
 
-The *cost* of an expression is roughly its number of syntax nodes after that. For a body of cost 39,
+The cost of an expression is roughly its number of syntax nodes after that. For a body of cost 39,
 `forall` over 5 constants costs 200 and is unrolled. A second one around it would cost about 1,000,
 which exceeds EXPR_BUDGET, so it stays a loop and costs about 210.
 """

@@ -5,7 +5,7 @@ recursive definition that calls itself under a quantifier would take exponential
 expression gets a table on the stack, which is filled on demand, so nothing is evaluated that would
 not be otherwise.
 
-Invariant: a table belongs to a *scope*, an expression or an action, in which the state that it
+Invariant: a table belongs to a scope, an expression or an action, in which the state that it
 reads does not change. Its index has all bits of every local that the expression mentions and the
 scope binds. So equal indices mean equal values.
 

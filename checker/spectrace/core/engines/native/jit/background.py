@@ -1,11 +1,11 @@
 """Optimises a spec's machine code in subprocesses, while a search runs the code that it has.
 
-The code consists of one or more LLVM *modules*. Each is replaced on its own, and in tiers: each
+The code consists of one or more LLVM modules. Each is replaced on its own, and in tiers: each
 step rebuilds a module with more effort.
 
 For most instances LLVM would take longer than the search, so the first build has no optimisation,
 no memos (caches for properties), and only short loops unrolled. A search that lasts gets
-better code step by step. All versions compute the same functions. The *efforts* after the first
+better code step by step. All versions compute the same functions. The efforts after the first
 build are:
 
 - light: LLVM's optimising back end, on code that is generated again with unrolled loops and memos.

@@ -2,7 +2,7 @@
 
 This is the thin layer over llvmlite. The IR is text: the generated code of a spec, or a precompiled
 kernel of the search. Compiling and loading are separate steps, so that object code can be cached,
-or made in another process. An *engine* is LLVM's MCJIT, used only as a linker. It owns the loaded
+or made in another process. An engine is LLVM's MCJIT, used only as a linker. It owns the loaded
 code, and gives the addresses of its functions.
 """
 

@@ -2,7 +2,7 @@
 
 ../refinement.py shows that each step maps to an abstract step, or to none. This module looks for a
 fair behaviour whose image is unfair. From some point on, such a behaviour never takes a step that
-fulfils an abstract fairness *condition*, although that is enabled always (weak fairness) or
+fulfils an abstract fairness condition, although that is enabled always (weak fairness) or
 infinitely often (strong). So for each condition, the edges that fulfil it are left out, and
 lassos.py searches the rest of the graph of the stored states for a fair cycle.
 

@@ -2,11 +2,11 @@
 
 A search under symmetry stores one state of each orbit. An atom such as `done[n1]` has no value on
 an orbit. But if the permutation g maps the state x to the stored state s, then an atom has the same
-value in x as its *image* under g has in s. So the pair (s, g) stands for x. And if a step from s
+value in x as its image under g has in s. So the pair (s, g) stands for x. And if a step from s
 leads to a state that the permutation p maps to the stored t, then x has a step to (t, p g).
 
 Permutations that give the *tracked* atoms the same images need not be kept apart, and form one
-*frame*. The graph of the pairs of a stored state and a frame, the *cover*, is then bisimilar to the
+frame. The graph of the pairs of a stored state and a frame, the *cover*, is then bisimilar to the
 unreduced graph on these atoms. It has one frame if they are all symmetric, and n frames if they are
 about one of n processes (Emerson and Sistla, Utilizing symmetry when model checking under fairness
 assumptions, 1995).

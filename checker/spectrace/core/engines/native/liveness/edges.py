@@ -4,13 +4,13 @@ The search keeps no edges, so the kernels (../kernels/liveness/graph.py) compute
 each state again, and look them up. properties.py and lassos.py then look for fair cycles in the
 result. A state is named by its number in the search's store.
 
-Fairness refers to the *label* of a step: its action with the values of its parameters, such as
+Fairness refers to the label of a step: its action with the values of its parameters, such as
 `send(n1)`. The code of the search does not report these. So the actions are compiled again as a
 *labelled program*, which writes the fairness and the label into two extra variables after each
 successor's state. Edges do not store labels; `steps` computes those of one state when they are
 needed.
 
-With symmetry, a stored state stands for all renamings of its *identities*, such as n1 and n2. Each
+With symmetry, a stored state stands for all renamings of its identities, such as n1 and n2. Each
 edge then records the permutation that made its target canonical, so that a label can be followed
 along a path.
 """
@@ -62,7 +62,7 @@ class TooManyPermutations(Exception):
 def label_fair_steps(program: Program) -> tuple[Program, StateLayout, list[tuple[int, Fairness]]]:
     """Makes the fair steps of a program write their labels.
 
-    An action gets one copy, and one *kind* of label, for each of its fairness conditions. The label
+    An action gets one copy, and one kind of label, for each of its fairness conditions. The label
     is a record of the values that tell the action's steps apart for fairness (`way`): its process,
     parameters and message. The record is empty if the condition is `joint`, that is, for all these
     values together. An action without fairness stays as it is. A successor's state vector is then:

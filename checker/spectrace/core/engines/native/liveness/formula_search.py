@@ -1,12 +1,12 @@
 """Checks a temporal formula on a state graph, such as a PROPERTY of a TLA+ model.
 
-A counterexample is a *lasso*: a path from an initial state, its *stem*, followed by a cycle. It has
+A counterexample is a lasso: a path from an initial state, its stem, followed by a cycle. It has
 to satisfy the assumption, which is usually the spec's fairness, and the negated formula. The search
 has three steps:
 
-1. The *tableau* (base/temporal/tableau.py) is an automaton for these lassos. It reads a stem one
-   *letter* at a time, which is the set of atomic conditions that are true at a position. Each of
-   its nodes has *endings*: conditions that the cycle must then satisfy.
+1. The tableau (base/temporal/tableau.py) is an automaton for these lassos. It reads a stem one
+   letter at a time, which is the set of atomic conditions that are true at a position. Each of
+   its nodes has endings: conditions that the cycle must then satisfy.
 2. product.py runs the tableau along the graph. That gives the states at which a cycle with each
    ending may begin, and shortest stems to them.
 3. endings.py finds the cycles that satisfy an ending and pass such a state.

@@ -1,11 +1,11 @@
 """The interface between a state graph and the search for temporal formulas (formula_search.py).
 
-That search knows no spec language. It sees numbered states and edges, and *atoms*: the numbered
-conditions of which a formula is made. An atom is about a state, or, if it is an *action*, about a
-step. A *proposition* combines atoms with not, and, or.
+That search knows no spec language. It sees numbered states and edges, and atoms: the numbered
+conditions of which a formula is made. An atom is about a state, or, if it is an action, about a
+step. A proposition combines atoms with not, and, or.
 
 A language provides a `StateGraph`, as ../tla/graph.py does. `Truths` evaluates propositions in it,
-for whole arrays of *places*, which are states or edges. Atoms may be costly, so they are evaluated
+for whole arrays of places, which are states or edges. Atoms may be costly, so they are evaluated
 only where they are needed, and remembered. An action atom counts as false on a stuttering step.
 """
 

@@ -6,10 +6,10 @@ it is. For a strongly fair action that is never taken, a smaller cycle may avoid
 enable it. So `mark_fair` removes those, and finds the components of the rest, until nothing
 changes.
 
-The property comes as marks on the *nodes*, which are states paired with a valuation (`case`) of its
+The property comes as marks on the nodes, which are states paired with a valuation (`case`) of its
 `forall`. A counterexample to "P leads to Q" BEGINS where P holds, and STAYS where Q does not. The
 search adds RECURRENT for the nodes of fair components, and STOPS for those in which no fair action
-is enabled, so that a behaviour may stutter there. The *stem* is the path to such a node.
+is enabled, so that a behaviour may stutter there. The stem is the path to such a node.
 
 The cycle of a counterexample must also pass a node marked VISITS. The `zone` of a node numbers the
 subgraph that it is still searched in; in the end, each fair component has a negative zone of its

@@ -1,12 +1,12 @@
 """Finds counterexamples to the temporal formulas of a spec that are nested beyond the simple forms.
 
-A counterexample is a *lasso*: a path, its *stem*, followed by a fair cycle. A simple form such as
-`P leads_to Q` needs only marks on the states (lassos.py). A nested one needs the *tableau* of its
+A counterexample is a lasso: a path, its stem, followed by a fair cycle. A simple form such as
+`P leads_to Q` needs only marks on the states (lassos.py). A nested one needs the tableau of its
 negation (base/temporal/tableau.py), an automaton that reads the stem. Each of its nodes has
-*endings*, which say what the cycle must do: `stay` where one proposition is true, and pass each of
+endings, which say what the cycle must do: `stay` where one proposition is true, and pass each of
 the `visits`.
 
-product.py runs the tableau along the graph. That gives the *entries*, at which a cycle with an
+product.py runs the tableau along the graph. That gives the entries, at which a cycle with an
 ending may begin, and the stems to them. The cycles are then found as for the simple forms, since
 that code follows the fairness of actions and the outer `forall` through the renamings of a
 symmetric graph. A node of the graph is a state with a valuation (`case`) of that `forall`.
@@ -37,7 +37,7 @@ class NestedSearch:
     """Checks a nested formula for one group of valuations, which symmetry maps to each other.
 
     moves: moves[perm, case] is the case after an edge with that permutation.
-    truth: gives the values of an *atom*, a condition on states in the formula, in all nodes.
+    truth: gives the values of an atom, a condition on states in the formula, in all nodes.
     """
 
     def __init__(self, finder: LassoFinder, moves: Array, truth: Callable[[Atom], Array]) -> None:

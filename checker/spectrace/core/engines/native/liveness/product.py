@@ -1,8 +1,8 @@
 """Finds the paths of a state graph that the tableau of a temporal formula can follow.
 
-A counterexample to such a formula is a path, its *stem*, followed by a cycle. The *tableau*
-(base/temporal/tableau.py) is an automaton that reads the stem, one *letter* at a time: the set of
-the formula's atomic conditions (*atoms*) that are true in a state or on an edge. The tableau node
+A counterexample to such a formula is a path, its stem, followed by a cycle. The tableau
+(base/temporal/tableau.py) is an automaton that reads the stem, one letter at a time: the set of
+the formula's atomic conditions (atoms) that are true in a state or on an edge. The tableau node
 that it reaches says what the cycle must satisfy.
 
 `Product` searches the pairs of a graph node and a tableau node breadth first

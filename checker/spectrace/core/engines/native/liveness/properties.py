@@ -1,7 +1,7 @@
 """Checks the liveness and `recoverable` properties of a spec on the states of a search.
 
-A counterexample to liveness is a *lasso*: a path into a fair cycle. For `P leads_to Q`, it passes a
-state with P, and from there on Q is false. Such simple forms need only *marks* on the states, which
+A counterexample to liveness is a lasso: a path into a fair cycle. For `P leads_to Q`, it passes a
+state with P, and from there on Q is false. Such simple forms need only marks on the states, which
 say where a counterexample BEGINS, where it STAYS, and what it VISITS infinitely often. This module
 compiles and evaluates the conditions and sets the marks, and lassos.py finds the cycles. Nested
 formulas need an automaton (nested.py).
@@ -259,7 +259,7 @@ class LivenessChecker:
     def cases(self, prop: Temporal) -> Iterator[tuple[list[Env], Array]]:
         """Yields the groups of valuations that are checked together, each with its table `moves`.
 
-        An *orbit* is a set of valuations that renamings turn into each other, such as n = n1 and n
+        An orbit is a set of valuations that renamings turn into each other, such as n = n1 and n
         = n2. If the search used symmetry, a group is a whole orbit, and `moves` has positions in
         the group. If not, a group is one valuation that stands for its orbit, and no edge changes
         it.
@@ -355,7 +355,7 @@ class LivenessChecker:
     def _search_nested(self, prop: Temporal, envs: list[Env], moves: Array) -> Found:
         """Does the same as `_search_simple` for a nested formula, with an automaton (a tableau).
 
-        Expanding the inner quantifiers leaves a formula over *atoms*. `case.atoms[i]` is the
+        Expanding the inner quantifiers leaves a formula over atoms. `case.atoms[i]` is the
         condition of atom i, with the values of the names that are bound around it. All valuations
         share the formula of the first, and differ only in these values.
         """

@@ -2,7 +2,7 @@
 
 A state vector (`row`) consists of 64-bit words. The vectors are in the order in which they were
 found. A search mostly meets recent states again, so those stay as they are. Older ones are
-compressed in *blocks* of consecutive states (../kernels/search/packed_rows.py), which a `directory`
+compressed in blocks of consecutive states (../kernels/search/packed_rows.py), which a `directory`
 lists.
 
 The address space for all states is reserved at once, so state n is always at the same address. When

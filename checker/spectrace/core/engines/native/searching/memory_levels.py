@@ -5,11 +5,11 @@ one of three places:
 
 - a checkpoint (checkpoint.py), from time to time and when the search is stopped;
 - a search from disk (external.py), when the memory is full;
-- a search with larger *capacities* (finished.py), when a value has outgrown its room in a state.
+- a search with larger capacities (finished.py), when a value has outgrown its room in a state.
 
 `MemorySearch` (search.py) extends this class, and finds the levels in between. `partition` holds
 the state vectors, their parents and their hash table, and `_ends` has the number of states up to
-the end of each finished level. A *witness* is the first state in which a watched predicate is true.
+the end of each finished level. A witness is the first state in which a watched predicate is true.
 """
 
 from __future__ import annotations

@@ -1,13 +1,13 @@
 """The stored states of a search and their hash table, and how these grow within a memory limit.
 
-A *partition* has three arrays: the *arena*, with the state vectors (`rows`) in the order found; the
-parent of each; and a hash table of 2**bits *groups* of slots (../kernels/table.py). A search in
+A partition has three arrays: the arena, with the state vectors (`rows`) in the order found; the
+parent of each; and a hash table of 2**bits groups of slots (../kernels/table.py). A search in
 memory has one partition, and a search from disk has one for each thread.
 
 The kernels (../kernels/search/bfs.py) fill these arrays, but cannot allocate. They return
 ARENA_FULL at CAPACITY states, and `grow` then doubles the table. If a larger table would not fit,
 it allows a higher load instead. Old states may be compressed (arena.py); those that are expanded
-next are then restored in a *window*.
+next are then restored in a window.
 
 A partition is also a `Worker`, with the buffers of one thread. So `put(COUNT=...)` writes a field
 that the kernels share (../kernels/fields.py), and `self.count` reads it.

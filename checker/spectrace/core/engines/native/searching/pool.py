@@ -2,7 +2,7 @@
 
 A phase is short, so waking the threads must cost little. They therefore wait in machine code, each
 on a lock of its own, and without the GIL (../kernels/search/pool.py). The caller writes a table of
-*tasks*, each with the arguments of one call, and releases these locks. With n threads, thread i
+tasks, each with the arguments of one call, and releases these locks. With n threads, thread i
 takes the tasks i, i + n, and so on. The last to finish releases the lock on which the caller waits.
 """
 

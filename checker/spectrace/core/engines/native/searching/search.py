@@ -3,7 +3,7 @@
 The search knows a spec only as a `Kernel`, the addresses of its compiled functions, and a state
 only as a vector of words (`row`). The inner loops are machine code too (`KERNELS`, from
 ../kernels/search/). They return often, so that this class can check the limits, report progress,
-save, compress old states, and *upgrade* to optimised code.
+save, compress old states, and upgrade to optimised code.
 
 That work comes in *slices* of one thread, or in *rounds* of several (parallel.py) if a level has
 enough of it. Both number the states in the same order.
@@ -15,7 +15,7 @@ state's id is its index there, so the arena is also the queue:
            expanded    rest of this level     next level so far
 
 Invariant: the `SearchOutcome` is the same for any number of threads, unless a limit ended a level
-early. *Events* (violations, evaluation errors and deadlocks) are handled at the end of a level, and
+early. Events (violations, evaluation errors and deadlocks) are handled at the end of a level, and
 of equal events the one with the least state vector, compared word by word, is reported.
 
 A counterexample must also be the same as in the searches that store no parents, such as the one

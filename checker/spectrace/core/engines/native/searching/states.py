@@ -5,7 +5,7 @@ refinement, or to warn of actions that were never enabled. `StateStore` is the b
 searches. It answers for a search in memory, and the one from disk overrides what differs.
 
 In memory, a state's id is its position in breadth-first order. A `Partition` has the state vectors
-and their hash table. A *predicate* is a compiled condition on a state, with one bit in a mask.
+and their hash table. A predicate is a compiled condition on a state, with one bit in a mask.
 Queries run machine code, which only a flag can stop (halt.py). So long ones run within `halting()`,
 and call `check_halt` before they trust a result.
 """

@@ -1,6 +1,6 @@
 """Compiles a TLA+ model to machine code through LLVM, and searches or simulates it with that code.
 
-The *reference evaluator* (core/tla/semantics/) interprets TLA+ in Python and defines its meaning,
+The reference evaluator (core/tla/semantics/) interprets TLA+ in Python and defines its meaning,
 but is slow. This package must give the same verdicts and counts, which are those of TLC. It does
 not infer types, since most TLA+ specs do not fit any: they mix kinds of values, or keep bags as
 functions. These terms are used throughout:

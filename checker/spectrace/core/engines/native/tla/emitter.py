@@ -1,25 +1,25 @@
 """The core of the TLA+ code generator: walks the terms of one function, and writes their LLVM IR.
 
-A term that has a function of its own is a *unit* (units.py). For each subterm, `Emitter.value`
+A term that has a function of its own is a unit (units.py). For each subterm, `Emitter.value`
 takes the first of these that applies:
 
 - The term was evaluated earlier on this path through the code (`known`), or is a simple constant.
-- It is costly and becomes a unit. The code *recalls* it: it looks into the unit's *memo*, a cache
-  keyed by the *paths* that the unit reads, such as `log[i]`, and calls the unit only on a miss.
-- Its operator has a *rule*: a Python function that writes the code, mostly as a call of a
-  precompiled *kernel*, and calls the emitter back for the operands (expressions.py and others).
+- It is costly and becomes a unit. The code *recalls* it: it looks into the unit's memo, a cache
+  keyed by the paths that the unit reads, such as `log[i]`, and calls the unit only on a miss.
+- Its operator has a rule: a Python function that writes the code, mostly as a call of a
+  precompiled kernel, and calls the emitter back for the operands (expressions.py and others).
 - Its operator has a definition in TLA+, which is inlined.
 - It is left to the reference evaluator in Python, as is anything that bails out at run time.
 
-A value is the 32-bit *id* of an interned value. A set or function is built by pushing ids on a
-stack and interning them. Bound names live in the *context*, the memory of the running thread, where
+A value is the 32-bit id of an interned value. A set or function is built by pushing ids on a
+stack and interning them. Bound names live in the context, the memory of the running thread, where
 other units and the reference evaluator find them. Whoever binds a name restores it, so recursion
-needs nothing more. A variable may be *split* into several ids, its *columns* (partition.py); this
+needs nothing more. A variable may be split into several ids, its columns (partition.py); this
 class joins them when it reads the variable, and splits what it assigns.
 
-The methods return *operands*: the name of a register, or an int that is known at compile time
+The methods return operands: the name of a register, or an int that is known at compile time
 (writer.py). `call` and `check` emit a call of a kernel by its name (../kernels/heap/), and
-`word(h.X)` points to a field of the context. No id is 0, so 0 stands for "no value". A *binder*,
+`word(h.X)` points to a field of the context. No id is 0, so 0 stands for "no value". A binder,
 such as a quantifier, has its bound name as `data`, and the operands (set, formula).
 
 A kernel that meets an error or an unusual value bails out (`doubt`): it sets a flag in the context
@@ -27,7 +27,7 @@ and returns 0. The unit's value then comes from the reference evaluator, which a
 So whatever may fail in TLC must be evaluated here too, even if its value is not needed.
 
 A term `has_effects` if it prints or draws a random value, for example; it must be evaluated neither
-early nor from a cache. A set is *lazy* if it may be too large to list, as `SUBSET S` or `Nat`, so
+early nor from a cache. A set is lazy if it may be too large to list, as `SUBSET S` or `Nat`, so
 that membership is decided by its form. `term.free` has the variables and bound names that it reads.
 
 The code works for values of any shape. Some methods are trivial here, and exist for flat.py and

@@ -1,12 +1,12 @@
 r"""Writes the machine code for the operators of TLA+ itself: logic, binders, sets and functions.
 
-A *rule* writes the LLVM IR for one kind of term through an `Emitter`, and returns the operand that
-has the result (writer.py). The rules in TESTS give a condition, and those in VALUES the *id* of an
-interned value. Most only call a *kernel*, a precompiled function in ../kernels/heap/, with the ids
-of their operands: `S \cap T` calls `intersection`. A collection is built by *pushing* its items on
+A rule writes the LLVM IR for one kind of term through an `Emitter`, and returns the operand that
+has the result (writer.py). The rules in TESTS give a condition, and those in VALUES the id of an
+interned value. Most only call a kernel, a precompiled function in ../kernels/heap/, with the ids
+of their operands: `S \cap T` calls `intersection`. A collection is built by pushing its items on
 a stack, and interning them.
 
-A *binder*, such as a quantifier, has its bound name as `data`, and the operands (set, formula).
+A binder, such as a quantifier, has its bound name as `data`, and the operands (set, formula).
 `code.divide` gives its code for each part of a set that is stored in parts (flat_parts.py), and
 usually nothing. `code.known` maps terms to the operands that already have their values.
 

@@ -1,7 +1,7 @@
 """The callbacks from the machine code of a TLA+ model to the reference evaluator in Python.
 
 Machine code has only the fast path. On anything else, such as `f[k]` with a missing key, it bails
-out: it sets the status DOUBT in its thread's *context*. At the end of the running *unit*, a term
+out: it sets the status DOUBT in its thread's context. At the end of the running unit, a term
 that was compiled to a function, it calls `_evaluate`. That decodes the unit's inputs from their
 32-bit ids, has the evaluator compute the term, and encodes the result.
 
@@ -118,7 +118,7 @@ class Fallback:
         self._first_thread = threading.get_ident()
         self._meter = _HaltingMeter(heap)
         model = evaluator.model
-        # A large variable may be stored as several ids, its *columns*. `_partitions` splits and
+        # A large variable may be stored as several ids, its columns. `_partitions` splits and
         # joins its value (partition.py), and `_layout` gives the place of each column in a state.
         self._layout = units.layout
         self._partitions = units.partitions

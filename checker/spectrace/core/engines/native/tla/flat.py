@@ -1,15 +1,15 @@
-"""Writes *flat* code for a hot TLA+ term: LLVM IR that is specialised to the values seen so far.
+"""Writes flat code for a hot TLA+ term: LLVM IR that is specialised to the values seen so far.
 
-A term with a function of its own is a *unit*. Its *general* code (emitter.py) calls a precompiled
-*kernel* for each operator, so `pc[self]` searches the domain of `pc`. When a unit has run often,
+A term with a function of its own is a unit. Its general code (emitter.py) calls a precompiled
+kernel for each operator, so `pc[self]` searches the domain of `pc`. When a unit has run often,
 linker.py has it written again by the same rules, but with this emitter, which intercepts them:
 
-- Kernels are replaced by inline *shortcuts* (shortcuts.py). If `pc` has had one domain in all
+- Kernels are replaced by inline shortcuts (shortcuts.py). If `pc` has had one domain in all
   sampled states, it is read like an array.
 - Loops over constant sets are unrolled (speculation.py), and a unit that is the same in each
   iteration of a loop is evaluated only once.
-- A called unit is inlined if that is estimated to be cheaper than its *memo*, the cache of its
-  values. Costs are *work*, in machine instructions, and sizes are lines of IR.
+- A called unit is inlined if that is estimated to be cheaper than its memo, the cache of its
+  values. Costs are work, in machine instructions, and sizes are lines of IR.
 - A successor is written straight into the output buffer, as a copy of its source with the changed
   variables replaced.
 
@@ -18,7 +18,7 @@ code of the unit runs instead. A unit that generates steps may have emitted some
 the general code starts the whole state again. A wrong guess thus costs only time.
 
 An operand is a register's name, or an int if it is known at compile time, and `known` has the
-operands of the terms that are evaluated already (writer.py). Values are 32-bit *ids*, where 0 is
+operands of the terms that are evaluated already (writer.py). Values are 32-bit ids, where 0 is
 none. `word(h.X)` points to a field of the running thread (../kernels/heap/heap_fields.py). A unit
 for an action has a `goal` (units.py), which `is_test` if it belongs to an ENABLED.
 
@@ -70,7 +70,7 @@ class Profile:
 class FlatEmitter(Emitter, ShapeWriter):
     """Writes the flat function of one unit, the root. `unit` changes while another is inlined.
 
-    Inlining is an *attempt*, which is taken back if the code gets too long (speculation.py). An
+    Inlining is an attempt, which is taken back if the code gets too long (speculation.py). An
     attribute that it may leave changed must be listed in `_revocable`.
 
     Code can be left early in two ways, which both skip the code that restores assigned names. A
@@ -313,7 +313,7 @@ class FlatEmitter(Emitter, ShapeWriter):
     def _emit(self, constraint: Term) -> Operand:
         """Inlines the kernel `emit`, which takes a finished step.
 
-        A step that violates the constraint is *cut*, and still goes to a kernel. A stuttering step
+        A step that violates the constraint is cut, and still goes to a kernel. A stuttering step
         leads to a stored state, so the constraint is not tested for it.
         """
         changes = self._list_changes()
@@ -339,7 +339,7 @@ class FlatEmitter(Emitter, ShapeWriter):
     def _list_changes(self) -> dict[Term, Operand]:
         """Returns the ids of the next state that may differ from those of the current one.
 
-        They are given by *column*: a variable, or a part of a split one (partition.py). A column is
+        They are given by column: a variable, or a part of a split one (partition.py). A column is
         left out if it was assigned the very register of its old value, as by UNCHANGED.
         """
         changes = {}

@@ -4,7 +4,7 @@ The search stores states as vectors of ids. Unless it has also kept all edges, t
 computes the successors again, and looks them up. The edges of state n are targets[ends[n]:ends[n +
 1]], without stuttering steps.
 
-An *atom* is a formula without temporal operators, about a state or a step, such as P and Q in
+An atom is a formula without temporal operators, about a state or a step, such as P and Q in
 `P ~> Q`. It is compiled, and evaluated on demand for many states or edges at once.
 
 With a VIEW or a symmetry, the state that is stored for a target may differ from the successor that

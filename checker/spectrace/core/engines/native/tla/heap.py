@@ -1,21 +1,21 @@
 """The memory in which the machine code of a TLA+ model keeps its values, as Python sees it.
 
-Values are interned: equal values have the same 32-bit *id*, so comparing them is comparing ids, and
+Values are interned: equal values have the same 32-bit id, so comparing them is comparing ids, and
 a state is a short array of ids. The low bits of an id give its kind
 (../kernels/heap/heap_fields.py):
 
     ...1    a small number, shifted left: 3 has the id 7
-    ..10    an *atom*: a Boolean, string, model value or big number. The id holds its class and
-            its *rank*, which is its index in an `AtomTable`, and also gives the order of strings
-    .000    a set, and .100 a function. These *objects* are in the `Heap`, at twice their id
+    ..10    an atom: a Boolean, string, model value or big number. The id holds its class and
+            its rank, which is its index in an `AtomTable`, and also gives the order of strings
+    .000    a set, and .100 a function. These objects are in the `Heap`, at twice their id
 
-The id 0 is no value. Objects are added by *kernels*, which are precompiled functions, through a
+The id 0 is no value. Objects are added by kernels, which are precompiled functions, through a
 hash table with a lock for each shard. All threads share the heap, and each has a `Context` for its
 stack and caches. Python allocates all this, and converts between ids and the values of the
 reference evaluator.
 
 The heap's memory never moves, since machine code holds its address. It is reserved at its full
-size, and may be *paged*: backed by files, if it does not fit in memory.
+size, and may be paged: backed by files, if it does not fit in memory.
 
 The heap and each context begin with 64-bit fields that kernels read, as `words[h.NAME]`. TOP is the
 heap's bytes in use, and LIMIT the most that it may have. An object is a header with its length, a
@@ -195,7 +195,7 @@ def _share_texts(order: Order) -> AtomTable:
 class Context:
     """What one thread needs to run machine code: its stack, memos and buffers.
 
-    A *unit* is a compiled term, and its *memo* is a cache of its values. `_memory` holds, in this
+    A unit is a compiled term, and its memo is a cache of its values. `_memory` holds, in this
     order, the 64-bit fields, the values of bound names, a record for each unit (from `h.UNITS`),
     the caches of operators (from `h.CACHE`), and the tables of memos (from `h.MEMOS`).
 

@@ -2,9 +2,9 @@
 
 Only the basic operators are here. The others are defined by these in TLA+ (definitions.py).
 
-Each *rule* writes LLVM IR through `code` (emitter.py). Those in TESTS give a condition, and those
-in VALUES the *id* of an interned value; sizes and positions are plain numbers until `to_id`
-converts them. Many rules are one call of a *kernel*, a precompiled function in ../kernels/heap/, as
+Each rule writes LLVM IR through `code` (emitter.py). Those in TESTS give a condition, and those
+in VALUES the id of an interned value; sizes and positions are plain numbers until `to_id`
+converts them. Many rules are one call of a kernel, a precompiled function in ../kernels/heap/, as
 for `Append`. One with an operator argument, such as `SelectSeq`, emits a loop with that argument
 inlined: it notes the top of a stack (`mark`), pushes items, and interns them once at the end.
 

@@ -1,10 +1,10 @@
 """The tiered JIT compiler for TLA+: compiles all code quickly, and hot code again with care.
 
-A *unit* is a term with a function of its own (units.py). Most run too rarely to repay LLVM's
+A unit is a term with a function of its own (units.py). Most run too rarely to repay LLVM's
 optimiser. So each counts its runs, and goes through these tiers:
 
-    0  *general* code, unoptimised, which calls a precompiled *kernel* for each operator
-    1  once it is busy: *flat* code, specialised to the shapes of the values so far (flat.py)
+    0  general code, unoptimised, which calls a precompiled kernel for each operator
+    1  once it is busy: flat code, specialised to the shapes of the values so far (flat.py)
     2  once it is very busy: flat code with longer unrolled loops, and all of LLVM's passes
 
 Flat code that meets another shape falls back on the general code, which counts as a *retry*. With
@@ -13,7 +13,7 @@ new sample. After MAX_FAILURES such wrong guesses, or if it has side effects, a 
 lightly optimised general code instead.
 
 Units are called through a table, so their code can be replaced while threads run. Each thread
-counts in a *record* for each unit its RUNS, its RETRIES, and the HITS of its *memo*, the cache of
+counts in a record for each unit its RUNS, its RETRIES, and the HITS of its memo, the cache of
 its values. A unit *joins* if it rebuilds a variable that is stored in parts (partition.py).
 
 machine.py calls `compile_pending` for new units, and from time to time `is_due` and `optimise`.
@@ -24,7 +24,7 @@ These two take:
     busy_runs   the weighted runs that make a unit busy: BUSY_RUNS, or fewer if the runs so far
                 are only a sample of the work to come; tests lower it too
 
-Code is first *written* as the text of LLVM IR into a `_Module`, and then *installed*: compiled, and
+Code is first written as the text of LLVM IR into a `_Module`, and then installed: compiled, and
 entered into the tables.
 """
 

@@ -146,7 +146,7 @@ class Machine:
 
     memory: the bytes that the whole search may use.
     names_actions: each state is stored with the number of the action that has reached it.
-    partitions: the variables to store in several parts, each a *column* of the state vector
+    partitions: the variables to store in several parts, each a column of the state vector
         (partition.py).
     """
 
@@ -611,7 +611,7 @@ class Machine:
         busy_runs = int(share * self.tuning.busy_runs)
         count = len(self.units.by_number) + 1
         contexts = list(self.fallback.contexts.values())
-        # A context has a *record* of counters for each unit, such as its runs. Units are numbered
+        # A context has a record of counters for each unit, such as its runs. Units are numbered
         # from 1.
         records = np.sum([context.records[:count] for context in contexts], axis=0)
         with self.fallback.lock:
@@ -756,7 +756,7 @@ class Machine:
         """Returns the entry points for the general search (../searching/).
 
         That `Kernel` is a whole compiled model, and not a kernel in the sense of this file. The
-        search knows predicates as bits of a mask, and errors as numbered *faults*. Here all
+        search knows predicates as bits of a mask, and errors as numbered faults. Here all
         invariants are the one predicate in `stop`, which `screen` evaluates, and all evaluation
         errors are one fault.
         """

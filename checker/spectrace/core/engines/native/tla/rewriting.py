@@ -4,7 +4,7 @@ The code generator then needs fewer rules, and fewer terms are left to Python. F
 
     P => Q               IF P THEN Q ELSE TRUE
     a > b                b < a
-    S \cap Nat           {x \in S : x \in Nat}, since `Nat` is *lazy*: it cannot be listed
+    S \cap Nat           {x \in S : x \in Nat}, since `Nat` is lazy: it cannot be listed
     TLCGet("level")      a hidden variable of the state
     TLCEval(e)           e
 

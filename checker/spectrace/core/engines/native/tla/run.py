@@ -1,17 +1,17 @@
 """Runs the exhaustive search of a TLA+ model in machine code, from compiling it to the outcome.
 
 `TlaExploration` compiles the model to a `Machine`, in which a state is a vector of ids of values in
-a *heap*, and drives the general search (../searching/) through these stages:
+a heap, and drives the general search (../searching/) through these stages:
 
-- The search begins in memory (search.py). It is a *sequential* one (sequential.py) if it goes depth
+- The search begins in memory (search.py). It is a sequential one (sequential.py) if it goes depth
   first, continues after violations, or must give the spec exact statistics.
-- Early on it may stop with the cause LAYOUT, to *split* a variable with very many values into parts
+- Early on it may stop with the cause LAYOUT, to split a variable with very many values into parts
   (partition.py). The model is then compiled again, and the search starts over. A search that is
-  saved makes this choice in a short *trial* first.
+  saved makes this choice in a short trial first.
 - When memory is full, it moves to disk: to sorted state vectors if the heap is small and the order
   of the states does not matter, and otherwise to serialised states (disk.py).
 
-The machine code says only where something is wrong, as an *event* with the path to its state. The
+The machine code says only where something is wrong, as an event with the path to its state. The
 caller has the reference evaluator in Python find out what.
 
 The base class (../search_runner.py) runs the stages in `_run_search`, calls the methods under "for

@@ -1,7 +1,7 @@
 r"""Finds the valuations for which a safety property has a bad prefix in a TLA+ state graph.
 
 core/tla/safety.py defines these terms. Each stage of a prefix is compiled once, with its bound
-names free. For 64 valuations (`instances`) at a time, each state has a *mask* with the bits of
+names free. For 64 valuations (`instances`) at a time, each state has a mask with the bits of
 those that have passed the stages so far on some path to it. A stage keeps the bits in which it is
 true, and these are then spread along the edges. So in `[](P => []Q)`, Q needs a value only after P.
 """

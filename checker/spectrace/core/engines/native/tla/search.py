@@ -1,11 +1,11 @@
 """The breadth-first search of a compiled TLA+ model in memory.
 
-A state is a vector of ids, and the values behind the ids are in the *heap* (__init__.py). The
+A state is a vector of ids, and the values behind the ids are in the heap (__init__.py). The
 general search (../searching/) knows only these vectors. This subclass adds what depends on the heap
 or on TLC:
 
 - It stops when states and heap together fill the memory.
-- Early on, it may stop so that a variable with very many values is *split* into parts with few. The
+- Early on, it may stop so that a variable with very many values is split into parts with few. The
   search then starts again with these `partitions`. (`self.partition` is something else: the general
   search's table of states.)
 - If it is deep and its values keep growing, as with a spec that follows a recorded trace, it starts
@@ -16,8 +16,8 @@ or on TLC:
 - It may pause once between two levels, for an `Interlude` (pausing.py).
 - It obeys `TLCSet("exit", TRUE)`, and ends its counts at the first error, as TLC does.
 
-The base class calls the methods that are overridden here. It advances by *slices*, which one thread
-runs and which may span several levels, and by parallel *rounds* over a part of a level. `machine`
+The base class calls the methods that are overridden here. It advances by slices, which one thread
+runs and which may span several levels, and by parallel rounds over a part of a level. `machine`
 is the compiled model. Its `fallback` evaluates in Python what the machine code cannot, and its
 `bank`, if it has one, holds the registers of `TLCSet`. `heap.words[h.TOP]` is the heap's size in
 bytes.

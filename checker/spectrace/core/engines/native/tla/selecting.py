@@ -1,7 +1,7 @@
 r"""Rewrites a selection from a large set, so that the rejected elements are never built.
 
 Machine code interns each element of a set that it lists. That takes longer than TLC needs to test
-an element, and fills the heap. So a binder lists only the *candidates* of its set, by the rules in
+an element, and fills the heap. So a binder lists only the candidates of its set, by the rules in
 core/tla/semantics/candidates.py, and a search goes through them layer by layer. A filter of a
 constant set has further rules, which test every element:
 

@@ -1,7 +1,7 @@
 """Tells the user which part of a TLA+ spec has kept the machine code waiting for Python.
 
 What the compiler cannot handle is left to the much slower reference evaluator. fallback.py charges
-that time to the *unit*, the compiled term, that caused it, and to the number 0 for printing. Units
+that time to the unit, the compiled term, that caused it, and to the number 0 for printing. Units
 are rewritten terms without a location, so this module traces them back to the source.
 """
 

@@ -3,17 +3,17 @@ r"""Compiles a TLA+ action or initial predicate to code that generates its state
 Like TLC, `solve` goes through the conjuncts from left to right. It knows at compile time which
 variables are still *missing*, that is, have no value (`Goal.missing`). `x' = e` assigns a missing
 x', `x' \in S` and `\E` loop, `\/` tries each disjunct, and a conjunct without missing variables is
-a *guard*. The code for the remaining conjuncts is nested inside:
+a guard. The code for the remaining conjuncts is nested inside:
 
     x < 3 /\ \E d \in S : x' = x + d        if x < 3: for d in S: x' := x + d; emit
 
 While a variable is missing, TLC also branches within a guard. So `(a \/ b) /\ x' = 1` generates
-the same successor twice if a and b both hold: the guard is passed in two *ways*. To report TLC's
+the same successor twice if a and b both hold: the guard is passed in two ways. To report TLC's
 number of generated states, the code counts the ways, passes the guard once, and multiplies the
-*weight* of the step. It really repeats the step only if `TLCSet` or random values would show the
+weight of the step. It really repeats the step only if `TLCSet` or random values would show the
 difference.
 
-Conjuncts that run rarely, or that follow several branches, become a *unit*: a function of their
+Conjuncts that run rarely, or that follow several branches, become a unit: a function of their
 own. ENABLED uses the same code, but stops at the first step (`Goal.is_test`), and a simulation may
 try the branches in random order (`Goal.draws_values`). At a conjunct of any other form, such as
 `x' > x` with a missing x', the code bails out (`doubt`), and the reference evaluator takes all
@@ -21,7 +21,7 @@ steps of the state.
 
 The functions run at compile time, and write LLVM IR through `code` (emitter.py):
 
-    code.call("add", a, b)    calls a *kernel*, a precompiled function; `check` calls a test
+    code.call("add", a, b)    calls a kernel, a precompiled function; `check` calls a test
     code.when(condition)      puts the code of a `with` block under a condition
     code.word(h.WEIGHT)       is the address of a word of the running search's context
     code.known                maps each term that is already evaluated to its operand
@@ -29,7 +29,7 @@ The functions run at compile time, and write LLVM IR through `code` (emitter.py)
 
 An `Operand` is the name of an LLVM register, or an int if its value is known at compile time. The
 body of a loop returns whether to leave it, usually by `has_stopped`: after a bail-out or a halt, or
-when no more steps are wanted. At run time each TLA+ value is an integer, its *id*, and the number n
+when no more steps are wanted. At run time each TLA+ value is an integer, its id, and the number n
 has the id 2n + 1. Numbers of ways are held as ids, so that a unit can cache them like any value.
 
 `term.free` has the variables and bound names that a term mentions. A quantifier has its bound name

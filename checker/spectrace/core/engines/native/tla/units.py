@@ -9,7 +9,7 @@ A unit for an action has a `Goal` as well, since `x' = e` assigns x if it has no
 test otherwise.
 
 The code generator asks for units as it meets them, and linker.py compiles those that are `pending`.
-Units take no arguments: each bound name has a fixed word in the *context*, the memory of the
+Units take no arguments: each bound name has a fixed word in the context, the memory of the
 running thread.
 """
 

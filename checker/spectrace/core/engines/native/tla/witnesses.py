@@ -1,4 +1,4 @@
-"""Looks for a *witness* of each of some TLA+ predicates: a stored state in which it is true.
+"""Looks for a witness of each of some TLA+ predicates: a stored state in which it is true.
 
 After a search, this tells which branches and premises were never used, and decides `_POSSIBLE`
 (vacuity.py and possibilities.py in core/checking/tla/). The predicates are compiled, and run over
@@ -7,7 +7,7 @@ the stored states in several threads.
 Each predicate is dropped at its first witness. Many are true only deep in a search, so it pays to
 try a sample of all levels first. Then only rare or false predicates are evaluated in every state.
 
-Even these are rarely evaluated. Each has a *gate*, a weaker condition on a few variables like `pc`
+Even these are rarely evaluated. Each has a gate, a weaker condition on a few variables like `pc`
 (core/tla/vacuity/gates.py). One lookup by the values of these variables tells which of many gates a
 state passes. Behind its gate, a predicate is evaluated only if the values that it reads are new.
 """

@@ -1,8 +1,8 @@
 """Builds the text of one LLVM IR function: the lowest layer of the compiler for TLA+.
 
-The function takes the address of a *context*, the memory of the running thread (`%c`, or `%p` as a
-pointer), and returns the *id* of an interned value. Nearly every operator is one call of a
-*kernel*, a precompiled function. Unoptimised, that compiles quickly; the optimiser inlines the
+The function takes the address of a context, the memory of the running thread (`%c`, or `%p` as a
+pointer), and returns the id of an interned value. Nearly every operator is one call of a
+kernel, a precompiled function. Unoptimised, that compiles quickly; the optimiser inlines the
 short kernels.
 
 An operand is the text of a register, or a constant as a Python int: i64 for ids and numbers, i1 for

@@ -7,7 +7,7 @@ added around it:
   is a set and not a type, so the parameter becomes a `choose` at the start of the body.
 - A handler `on Vote(t) from s` becomes an action named `on Vote`, with a `Receive` that binds t and
   s. A second handler of that message in the process is `on Vote#2`.
-- A *procedure*, which is a definition with a block, yields nothing, because its calls are inlined
+- A procedure, which is a definition with a block, yields nothing, because its calls are inlined
   (procedures.py). It is read so that its errors are reported even if nothing calls it.
 
 Then come the passes that need whole bodies: flow.py finds double assignments, commute.py checks

@@ -16,9 +16,9 @@ the same state, messages and errors. In `for a in S`, an iteration may:
 `last := a` is rejected, and so are `require` and `choose`.
 
 A sum that goes both up and down could leave its range in one order but not in another. It is
-*hoisted*: sums.py computes it before the loop, and its updates are removed from the body.
+hoisted: sums.py computes it before the loop, and its updates are removed from the body.
 
-The checks run on the typed IR, where the target of an assignment is a variable with a *path* of
+The checks run on the typed IR, where the target of an assignment is a variable with a path of
 indices and fields, and a `Fit` is a conversion with a range check.
 """
 

@@ -5,7 +5,7 @@ ever observe the first value. Only assignments to a whole variable count.
 
 The analysis passes through the statements with the set of *pending* assignments, whose values have
 not been read yet. It works on the typed IR, where all reads are explicit. A call reads what its
-definition reads. *Procedures*, which are definitions with a block, are already inlined, so the line
+definition reads. Procedures, which are definitions with a block, are already inlined, so the line
 of an assignment tells which of them it comes from.
 """
 

@@ -1,6 +1,6 @@
 """A may-alias analysis: finds the parts of a value that Python would share with other names.
 
-A *place* is a variable or a local, with a path into it. A *link* says that a part of a value may be
+A place is a variable or a local, with a path into it. A *link* says that a part of a value may be
 the same object as that at a place. Only records and collections have links, and the keys of a
 dictionary have none, since Python cannot change them.
 

@@ -1,6 +1,6 @@
 """Rewrites loops over sets that search for something, so that their order plainly cannot matter.
 
-A *search* leaves its loop in only one way, which does not depend on the element, and does nothing
+A search leaves its loop in only one way, which does not depend on the element, and does nothing
 else. It becomes a quantifier:
 
     for n in Node                       if exists n in Node. not ready[n]

@@ -1,7 +1,7 @@
 """Desugars `steps`, the sequential code of a `.spec`, to ordinary actions and a program counter.
 
 This works on the syntax tree, before names are resolved, much as PlusCal is translated to TLA+.
-Each `action` or `on` in the block is one atomic *step*. It gets a *label*, which is a member of a
+Each `action` or `on` in the block is one atomic step. It gets a label, which is a member of a
 generated enum, and runs only when the counter has that value. Control flow between two steps is
 evaluated at the end of the first, which assigns the next value of the counter:
 
@@ -19,8 +19,8 @@ evaluated at the end of the first, which assigns the next value of the counter:
 The alternatives of an `either` share the label of their first steps, such as `Answer_or_Timeout`,
 so any of these may be taken.
 
-A *stage* is an item of the block: a step, or an `if`, `while`, `either`, `break`, `continue` or
-`pass`. The *target* after a step is found by following the stages until each path reaches a step,
+A stage is an item of the block: a step, or an `if`, `while`, `either`, `break`, `continue` or
+`pass`. The target after a step is found by following the stages until each path reaches a step,
 which gives a tree of conditions with labels as leaves. Targets are passed as functions, since the
 end of a loop leads back to its start, and `Done` is only created if some path reaches it.
 """

@@ -7,7 +7,7 @@ any order would leave the range, just as an error for one element is an error of
 
 If all iterations add, or all subtract, the sum is monotonic, so a final value in range was in range
 throughout, and the loop stays as it is. The interval analysis at the end of this file finds the
-signs of the terms. Any other sum is *hoisted*: computed before the loop, provided that its terms
+signs of the terms. Any other sum is hoisted: computed before the loop, provided that its terms
 are known there. `n += d(a)` in `for a in S` becomes:
 
     let old = n
@@ -16,7 +16,7 @@ are known there. `n += d(a)` in `for a in S` becomes:
     n := old + sum(d(a) for a in S)
 
 The first two are assignments, and not mere checks, so that a `bound` can cut the step where they
-overflow. The *path* of an assignment is the indices and fields after its variable.
+overflow. The path of an assignment is the indices and fields after its variable.
 """
 
 from __future__ import annotations

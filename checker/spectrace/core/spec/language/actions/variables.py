@@ -1,7 +1,7 @@
 """Locals that are assigned again. While a body is typed, each is a variable of its own.
 
 A `LetStmt` with the variable's key declares it, and `Read` and `Assign` use it. Most then become
-plain `let`s (versions.py). One whose value must outlast a block with effects is *stored*: it
+plain `let`s (versions.py). One whose value must outlast a block with effects is stored: it
 becomes a hidden variable of the state, which the step resets at its end. So all passes and engines
 follow its values like those of any variable, and it adds no states.
 

@@ -5,7 +5,7 @@
         n += 1                      send Count(n2)
     send Count(n)
 
-That needs an `if` or a loop that assigns an outer local to be *pure*: it changes only locals, and
+That needs an `if` or a loop that assigns an outer local to be pure: it changes only locals, and
 so can become an expression. The block of a definition with a value is pure as a whole. In a step,
 a local stays a variable if it must outlast another kind of statement.
 """

@@ -15,7 +15,7 @@ expression is in, if any; `names` has the spec's declarations, and `names.use` r
 takes the same arguments and also returns the placeholder.
 
 A call may have `generators`, as `sum(e for x in S)` has; its only argument is then `e`. A
-*procedure* is a definition with a block of statements, which has no value.
+procedure is a definition with a block of statements, which has no value.
 """
 
 from __future__ import annotations

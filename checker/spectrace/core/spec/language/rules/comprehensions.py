@@ -11,7 +11,7 @@ range over a set, so everything else is translated:
 A `for` over a sequence q ranges over its indices, and x stands for `q[i]`. So duplicates count.
 Names that unpack a tuple likewise stand for its components.
 
-In this file the module `s` is the untyped syntax, in which a *generator* is one `for x in S if c`.
+In this file the module `s` is the untyped syntax, in which a generator is one `for x in S if c`.
 `checker.expr` types a subexpression. Errors are reported and not raised: the faulty expression gets
 the type `Unknown`, for which no further error is reported.
 """

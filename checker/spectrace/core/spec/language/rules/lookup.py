@@ -12,9 +12,9 @@ Each lookup also records the use: in `names.uses` for editors, in `read` and `us
 about unused names, and in the scope's footprint for the access rules (access.py).
 
 In the `checker`, `names` has the declarations of the spec, and `scope` says where the expression
-stands: in which process, and with which bound names (`locals`). The scope's *footprint* collects
+stands: in which process, and with which bound names (`locals`). The scope's footprint collects
 the state that is read there, and where each part is first read. An error is reported and not
-raised. The rule then returns a *placeholder* of the type Unknown, so that checking goes on. Syntax
+raised. The rule then returns a placeholder of the type Unknown, so that checking goes on. Syntax
 nodes (`s.…`) have a `span`, and a `place`, which is the span without enclosing brackets.
 """
 

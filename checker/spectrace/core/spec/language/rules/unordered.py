@@ -1,6 +1,6 @@
 """Builds the typed expressions (IR) of *unordered lists*, such as `[f(x) for x in S]` over a set.
 
-Such a list has duplicates but no order. It is represented by a set of *entries*: the elements
+Such a list has duplicates but no order. It is represented by a set of entries: the elements
 themselves if they are certain to differ, and otherwise pairs of the loops' values and an element.
 
 The set is wrapped in a tuple of one component, and a set of pairs in two. No spec can write such

@@ -27,7 +27,7 @@ t and a witness w of age 1. The trees are in negation normal form, so implicatio
 direction suffice.
 
 Sorts, relations and constants are indices into the lists of a `Signature`. A variable is the number
-of variables that are bound outside it, so `values[t]` is its value. An *element* is a value of the
+of variables that are bound outside it, so `values[t]` is its value. An element is a value of the
 model, which several constants may share, and is numbered within its sort. A `Bit` is a Z3 formula
 or a Python bool, and `term` makes it a Z3 formula.
 """

@@ -1,7 +1,7 @@
 """Chooses the lemmas with which a query for any size is tried by E-matching, and in which order.
 
 Matching (../matching.py) has a limited number of steps, and each assumed lemma or invariant (a
-*hypothesis*) uses some up. So the author of a spec can give *hints*. The comment `# A uses B, C`
+hypothesis) uses some up. So the author of a spec can give hints. The comment `# A uses B, C`
 suggests hypotheses for the queries about A. `# A follows from B, C` also suggests that they imply A
 in one state.
 

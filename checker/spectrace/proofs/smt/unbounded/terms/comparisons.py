@@ -13,7 +13,7 @@ two picks, `a == b` is "every x is both or neither" if asserted, and "some x is 
 
 Both forms mean the same in a real state. shapes.py describes the other classes of values.
 
-A collection may also have a *box*, its `term`: a solver's term that stands for it as a whole
+A collection may also have a box, its `term`: a solver's term that stands for it as a whole
 (boxes.py). A range of numbers may be encoded as an abstract total order. If that does not suffice,
 as when it is compared with another sort or indexes a sequence, `NeedsIntegers` makes the encoding
 start again with integers.

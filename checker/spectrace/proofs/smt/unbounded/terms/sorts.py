@@ -6,7 +6,7 @@ and the encoding starts again with integers for all ranges.
 
 Compound types get no sort. Their values are split into scalars, once for each variant
 (`alternatives`). A `(Node, Ballot)?` has two: `none` without scalars, and a pair with two. A
-quantifier over the type becomes one for each variant. A collection counts as one scalar, its *box*
+quantifier over the type becomes one for each variant. A collection counts as one scalar, its box
 (boxes.py).
 
 `Sorts` is the first of a chain of classes that ends in `Theory` (../theories/theory.py). The

@@ -2,8 +2,8 @@
 
 These are hard only because a scalar v need not be a term of the solver. Without integers, the value
 of a map at a key is given by relations, since a function between sorts could make the solver create
-elements for ever (the quantifier graph of ../epr.py). If its sort is ordered, v is a *cut*: the
-relations "x <= v" and "x < v". Otherwise it is a *pick*: the relation "x == v".
+elements for ever (the quantifier graph of ../epr.py). If its sort is ordered, v is a cut: the
+relations "x <= v" and "x < v". Otherwise it is a pick: the relation "x == v".
 
 So `up[next[n]]` has no term to pass to `up`. `with_term` makes it "up(x) for every x that is
 next[n]" where it is asserted, and "for some such x" where it is negated. Both are the same in a
@@ -11,7 +11,7 @@ real state, which has exactly one such x. Likewise, `a if c else b` (`merge`) is
 parts of the values, down to formulas.
 
 `decompose` splits a value into the scalars that a relation can take as arguments, once for each
-variant of its type, such as `none` or a value for an option. A collection is one scalar, its *box*:
+variant of its type, such as `none` or a value for an option. A collection is one scalar, its box:
 a term that stands for it as a whole (boxes.py).
 
 A `Formula` has two equivalent Z3 terms: `pos` to use where it is asserted, and `neg` where it is

@@ -1,9 +1,9 @@
 """The background theory of a proof for any size (`prove --unbounded`): axioms and types.
 
-A query to the solver describes one step of the protocol. The *theory* is what holds in every state,
+A query to the solver describes one step of the protocol. The theory is what holds in every state,
 such as that an order is total or that two quorums intersect. Each neighbouring module has the
 axioms of one subject, and `Theory` collects them. Those about sizes, sums and defined functions are
-added only if the query mentions their symbols, and the *costly* ones only on request. To leave one
+added only if the query mentions their symbols, and the costly ones only on request. To leave one
 out can only lose a proof.
 
 The code that translates expressions holds one `Theory`, which inherits the operations on symbolic
@@ -11,7 +11,7 @@ values (../terms/values.py) and adds those that need the axioms, such as the siz
 
 `numbers` says whether ranges are integers, or sorts with only an order (../terms/sorts.py). With
 the latter, whatever needs arithmetic raises `NeedsIntegers`, and the encoding starts again with
-integers. A *box* is a solver's term that stands for a whole collection, as in a message
+integers. A box is a solver's term that stands for a whole collection, as in a message
 (../terms/boxes.py).
 """
 

@@ -1,7 +1,7 @@
 """Upper bounds on the iterations of the nested loops in an expression or an action.
 
 Python cannot interrupt machine code, and nested quantifiers may run very long in a single state. So
-a generated loop that may take long polls the *halt flag*, which is set at a time limit or at Ctrl-C
+a generated loop that may take long polls the halt flag, which is set at a time limit or at Ctrl-C
 (../../searching/halt.py). These bounds tell the code generator which loops need that, and where
 caching a subexpression may pay (../repeats.py). They come from the types: `forall` over a set of at
 most 5 elements, around another over at most 3, has the bound 5 * (1 + 3).
