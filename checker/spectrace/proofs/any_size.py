@@ -201,7 +201,7 @@ class UnboundedAttempt(Attempt):
             proof.answered += [Answered(query, "refuted", 0.0) for query in enabled]
 
     def _refute_early(self, queries: list[Query]) -> None:
-        """Raises _Refuted if a finite instance refutes one of these queries at a glance.
+        """Raises _Refuted if a finite instance refutes one of these queries quickly.
 
         A finite instance is slow for a spec that `is_large` (it has integers and hints). That, and
         all but the smallest instances, are tried only if the proof is likely to fail.

@@ -110,7 +110,7 @@ class Stopwatch:
 
 
 class Account:
-    """What the scheduler knows of a child.
+    """What the scheduler knows of a worker.
 
     allowance: returns the CPU seconds that it may have used in all.
     on_message: gets what the child sends, in the thread of the search.

@@ -33,7 +33,7 @@ Cut = tuple[int, ...]  # how many events of each node have happened
 
 
 class GaveUp(Exception):
-    """The work that was allowed has been done."""
+    """The budget of work is used up."""
 
 
 class Stamped(NamedTuple):

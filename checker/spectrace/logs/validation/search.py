@@ -171,7 +171,7 @@ class LogSearch(PlanRunner):
         """Checks a part of an explanation for the lemmas that the search has left out."""
 
     def follow_goals(self, links: list[Trail]) -> frozenset[Any]:
-        """The cases of `leads_to` that are open after a part of an explanation."""
+        """The obligations of `leads_to` that are open after a part of an explanation."""
         return frozenset()
 
     def note_writers(self, links: list[Trail]) -> None:

@@ -38,7 +38,7 @@ class Ended(Exception):
 
 
 class Leader(Protocol):
-    """What the turns need of a validation."""
+    """What the portfolio needs of a validation."""
 
     show_furthest: Callable[[Any], object]
 

@@ -324,7 +324,7 @@ class Validation(ABC):
         return False
 
     def _decide(self, request: Request) -> LogResult:
-        """Raises Ended if a search that takes turns has decided."""
+        """Raises Ended if a search of the portfolio has a verdict."""
         if self._has_many_initial_states():
             request.turns.resume_solver()
         result = self._search_postponing(request)
@@ -339,7 +339,7 @@ class Validation(ABC):
         return result
 
     def _search_postponing(self, request: Request) -> LogResult:
-        """Tries silent steps where they are noticed, and everywhere if that leaves a doubt."""
+        """Tries silent steps where they are noticed, and everywhere if that is inconclusive."""
         first = self._search(replace(request, postponed=[]))
         if _is_decided(first):
             return first
@@ -418,7 +418,7 @@ class Validation(ABC):
         return self if reached > self.abandoned.furthest.position else self.abandoned
 
     def fork(self) -> Self:
-        """A copy for searches that take turns with those of this one. It shares `furthest`."""
+        """A copy for other searches of the same portfolio. It shares `furthest`."""
         other = copy(self)
         other.refusals = set(self.refusals)
         return other

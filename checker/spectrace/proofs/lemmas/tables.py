@@ -99,7 +99,7 @@ class Samples:
         return self._tables.setdefault(variables, self._tables[()].join(variables[0])[1])
 
     def refute(self, clause: Clause) -> list[tuple[Snapshot, Assignment]]:
-        """Returns a few cases in which a clause is false."""
+        """Returns a few valuations in which a clause is false."""
         table = self.get_table(clause.variables, MAX_CHECKED)
         for atom, sign in sorted(clause.literals, key=lambda x: x[0].cost):
             table = table.select((table.evaluate(atom) == 1) != sign)

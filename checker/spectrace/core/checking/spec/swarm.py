@@ -274,7 +274,7 @@ class InstanceSwarm:
 
 
 class CountedSwarm(InstanceSwarm):
-    """Walks for `run` and `prove`, which counted work ends, so that a seed fixes their result.
+    """Walks for `run` and `prove`, with a budget of work, so that a seed fixes their result.
 
     Each call of `run` returns a further failure. A full network is none, and only ends its walk.
 

@@ -1,4 +1,4 @@
-"""Leaves to Z3 what a log leaves open, where the candidate states would multiply.
+"""Uses Z3 for the values that a log omits, where the candidate states would multiply.
 
 After forty requests that may or may not have had an effect, there are 2^40 candidates. Here they
 are one symbolic state with forty variables, in the encoding of the prover, but with integers.

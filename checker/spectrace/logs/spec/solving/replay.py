@@ -1,4 +1,4 @@
-"""Holds the ordinary search to the steps that the solver has chosen.
+"""Replays the solver's model, by restricting the ordinary search to its steps.
 
 The model only narrows what is tried. Plans, budgets, messages, comparisons and properties are
 checked as for any other log, so no mistake in the encoding can lead to an ACCEPT.
