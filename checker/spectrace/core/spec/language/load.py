@@ -87,7 +87,7 @@ class Reading:
 
     @property
     def warnings(self) -> list[Diagnostic]:
-        return self.names.report.warnings
+        return list(self.names.report.warnings.values())
 
 
 def load_model(source: Source, above: tuple[Path, ...] = (), refined: bool = True) -> m.Model:
@@ -269,7 +269,7 @@ class Loader:
             terminal=terminal,
             instances=instances,
             warnings=tuple(
-                sorted(self.report.warnings, key=lambda d: (d.span.line, d.span.column))
+                sorted(self.report.warnings.values(), key=lambda d: (d.span.line, d.span.column))
             ),
             temporal=temporal,
             refinements=refined,

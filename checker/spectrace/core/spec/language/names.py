@@ -56,7 +56,7 @@ class Report:
         # The locations of expressions that could not be typed, and got a placeholder instead
         # (`TypeChecker.placeholder`). If no error explains them, load.py reports them itself.
         self.placeholders: list[Span] = []
-        self.warnings: list[Diagnostic] = []
+        self.warnings: dict[tuple[Span, str], Diagnostic] = {}  # by location and message
         # The names that an import has left out, as they need the actions of their module.
         self.not_imported: set[str] = set()
 
@@ -89,7 +89,7 @@ class Report:
     def try_out(self) -> Iterator[list[Diagnostic]]:
         """Drops what is reported within a `with` block. Yields the list that gets its errors."""
         outer = self.errors, self.warnings, self.placeholders, self._codes_at
-        self.errors, self.warnings, self.placeholders, self._codes_at = [], [], [], {}
+        self.errors, self.warnings, self.placeholders, self._codes_at = [], {}, [], {}
         yield self.errors
         self.errors, self.warnings, self.placeholders, self._codes_at = outer
 
@@ -156,9 +156,9 @@ class Report:
 
     def warning(self, code: str, message: str, span: Span, hint: str | None = None) -> None:
         # no warnings in imported modules: other specs may use the rest
-        is_repeated = any((w.span, w.message) == (span, message) for w in self.warnings)
-        if span.line < LINES_PER_MODULE and not is_repeated:
-            self.warnings.append(FixableDiagnostic(code, message, span, self.source, None, hint))
+        if span.line < LINES_PER_MODULE:
+            warning = FixableDiagnostic(code, message, span, self.source, None, hint)
+            self.warnings.setdefault((span, message), warning)
 
 
 def _starts_in(span: Span, part: Span) -> bool:

@@ -63,7 +63,8 @@ def inline_procedure(
     out += translate(d)
     running.pop()
     infer.scope.locals = outer
-    del infer.report.warnings[warnings:]  # reported once, at the definition
+    while len(infer.report.warnings) > warnings:  # these are reported once, at the definition
+        infer.report.warnings.popitem()
     return out
 
 
