@@ -51,6 +51,24 @@ action Finish
     done := true
 invariant InOrder: done implies sent_off
 """
+ONE_COPY = """protocol one_copy
+network bag
+message Ping
+single process Sender
+    var is_done: bool = false
+    action Send
+        require not is_done
+        is_done := true
+        send Ping
+single process Receiver
+    var got: int = 0
+    on Ping
+        got += 1
+invariant Twice: got <= 2
+lemma Sent: sent Ping implies is_done
+terminal: true
+instance one: fault duplication <= 1
+"""
 WATERMARK = """protocol watermark
 param jobs: int = 2
 var done: set[int] = {}
@@ -142,6 +160,12 @@ def test_a_lemma_for_one_instance_still_proves_that(prove):
 def test_so_does_a_lemma_that_is_undefined_at_another_size(prove):
     code, out = prove(COUNTER + "invariant Natural: x >= 0\nlemma Share: x // top <= 1\n")
     assert code == 0 and THIS_INSTANCE in out and "division by zero" in out
+
+
+def test_a_design_that_needs_its_budget_of_faults_is_judged_with_that(prove):
+    code, out = prove(ONE_COPY)
+    assert code == 15 and "one_copy · one not inductive: Twice" in out
+    assert f"{FALLBACK} (`--unbounded` shows more): Twice fails with more faults" in out
 
 
 def test_a_spec_that_relies_on_its_bound_is_proved_within_it(prove):
