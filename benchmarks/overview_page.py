@@ -263,8 +263,8 @@ def generate_files(results: dict[str, Any]) -> dict[Path, str]:
     blocks = make_blocks(results)
     ratio, _ = summarise_ratios(long, "wall")
     headline = (
-        f"With one worker, release {results['setup']['release']} checks {len(long)} public TLA+ "
-        "models that it was never tuned on "
+        f"- **Speed.** With one worker, release {results['setup']['release']} checks {len(long)} "
+        "public TLA+ models that it was never tuned on "
         f"[a median of {ratio} times as fast as TLC](benchmarks/README.md#beside-tlc)."
     )
 
