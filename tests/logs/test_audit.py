@@ -46,6 +46,7 @@ BINDING = """sizes.Flat = { from = "flat" }
 names.f = "Flat = flat"
 after."used[f]" = "total"
 event = [{ do = "Use(n = n)" }]
+not_checked = ["comparison used[f] = total"]  # few of the logs have totals
 """
 
 
@@ -91,7 +92,7 @@ def uses(*amounts):
 
 def assert_stopped(finding, *arguments, **options):
     unaudited = validate(*arguments, **options, audit=False)
-    assert (unaudited.provisional, unaudited.audit) == ("accept", None)
+    assert (unaudited.verdict, unaudited.exit, unaudited.audit) == ("accept", 0, None)
     with pytest.raises(AuditError, match=finding) as raised:
         validate(*arguments, **options)
     assert raised.value.exit == 71
@@ -135,7 +136,7 @@ BUGS = {
 def test_a_reverted_fix_is_stopped(bug, plant):
     binding = 'event = [{ do = "Step" }]'
     Path("fixed.spec").write_text(f"protocol fixed{SPECS[bug]}")
-    assert validate("fixed.spec", [{}], binding).provisional == "reject"
+    assert validate("fixed.spec", [{}], binding).verdict == "reject"
     plant(*BUGS[bug])
     Path("reverted.spec").write_text(f"protocol reverted{SPECS[bug]}")
     assert_stopped("P is false.* at log:1", "reverted.spec", [{}], binding)
@@ -204,7 +205,7 @@ message.Ring.when = "true"
 event = [{ when = "has(sent)", do = "Press" }]
 """
     lines = [{"sent": [{"id": 1}]}, {"id": 1}, {"id": 1}]
-    assert validate("bell.spec", lines, binding).provisional == "reject"
+    assert validate("bell.spec", lines, binding).verdict == "reject"
     monkeypatch.setattr(Delivery, "gone", lambda *_: direct.MISSING)
     assert_stopped("not in the network at log:3", "bell.spec", lines, binding)
 

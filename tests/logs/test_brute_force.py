@@ -17,6 +17,7 @@ from random import Random
 from typing import Any
 
 import pytest
+from judgements import verdict_despite
 from tiers import long
 
 from spectrace.core.spec.semantics.interpreter import (
@@ -37,6 +38,7 @@ LOGS_PER_SPEC = 8
 FEATURES = ["silent", "unlogged", "files", "root", "duplication", "invariant", "ids", "shared"]
 ORDERS = ["file", "time", "lazy", "clock", "pairs"]
 NETWORKS = ["set", "bag", "fifo"]
+COMPARED = {"x": "x[self] = x", "d": "d[self] = d", "g": "g = g"}
 
 
 class Case:
@@ -55,6 +57,9 @@ class Case:
         self.answer: Any = validate(setup.spec.model, paths, parse_binding(setup.toml()))
         assert self.answer.audit is None or self.answer.audit.complete
         self.strict = self.brute_force()
+        # A comparison can be a gap only if some line lacks its field.
+        lacking = [x for field, x in COMPARED.items() if any(field not in y for y in self.lines)]
+        self.verdict = verdict_despite(self.answer, *(f"comparison {x}*" for x in lacking))
 
     def __str__(self) -> str:
         logs = "\n\n".join("\n".join(map(json.dumps, file)) for file in self.files)
@@ -67,12 +72,9 @@ class Case:
 
     def check_verdict(self) -> None:
         verdicts = ["accept" if self.strict.explains() else "reject"]
-        if (
-            self.answer.provisional not in verdicts
-            and self.brute_force(handles_kept=True).explains()
-        ):
+        if self.verdict not in verdicts and self.brute_force(handles_kept=True).explains():
             verdicts.append("accept")  # it tries kept messages only where nothing else fits
-        assert self.answer.provisional in verdicts
+        assert self.verdict in verdicts
 
     def check_duplications(self, seen: Counter[str]) -> None:
         """With its inferred duplications, the explanation is a behaviour of the spec."""
@@ -279,13 +281,13 @@ def compare(seed: int, folder: Path, seen: Counter[Any], **changes: Any) -> None
         try:
             case.check_verdict()
             case.check_duplications(seen)
-            if case.answer.provisional == "reject":
+            if case.verdict == "reject":
                 case.check_diagnosis(seen)
         except Exception as error:
             error.add_note(f"seed {seed}\n{case}")
             raise
-        seen[case.answer.provisional, case.answer.result.thorough] += 1
-        seen[case.answer.provisional, "solved"] += case.answer.result.is_solved
+        seen[case.verdict, case.answer.result.thorough] += 1
+        seen[case.verdict, "solved"] += case.answer.result.is_solved
         seen.update(map(frozenset, combinations(setup.features(), 2)))
 
 

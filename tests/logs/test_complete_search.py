@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from judgements import judgement
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.source import Source
@@ -84,6 +85,7 @@ BINDING += "".join(
     f"[[event]]\nwhen = \"ev == '{name}'\"\ndo = '{name}'\n"
     for name in ("Serve", "Open", "Assist", "Write", "Restock", "Sell", "Audit")
 )
+UNSERVED = 'not_checked = ["comparison served[self] = served"]\n'  # for logs without that field
 CLOCKS = "[order]\nby = 'clock'\n"
 MODEL = load_model(Source("desks.spec", SPEC.replace("message Note", "network bag\nmessage Note")))
 
@@ -122,7 +124,7 @@ def concurrent(lines: list[dict[str, Any]]) -> list[dict[str, Any]]:
 def test_independent_events_are_tried_in_one_order(run: Any) -> None:
     lines = [event(node, "Serve", served=n) for n in range(1, 101) for node in "pqrs"]
     answer = run(concurrent([*lines, event("q", "Serve", served=7)]), CLOCKS)
-    assert answer.provisional == "reject" and answer.place.endswith(":401")
+    assert answer.verdict == "reject" and answer.place.endswith(":401")
     assert answer.data()["most_explanations"] <= 12  # one for each choice of the parameters
 
 
@@ -135,7 +137,7 @@ def test_a_violation_after_a_long_prefix_is_rejected(run: Any) -> None:
         event("q", "Assist", vc={**known, "q": 51}),
     ]
     answer = run(lines, CLOCKS)
-    assert (answer.provisional, answer.diagnosis.property) == ("reject", "OneOpen")
+    assert (answer.verdict, answer.diagnosis.property) == ("reject", "OneOpen")
 
 
 @pytest.mark.slow
@@ -144,22 +146,25 @@ def test_too_many_orders_are_inconclusive(run: Any) -> None:
     lines = [event(node, "Restock") for _ in range(3) for node in "pqr"]
     lines = concurrent(lines + [event("s", "Sell") for _ in range(10)])
     head = "skip = ['OneOpen']\n"
-    assert run(lines, CLOCKS, head).provisional == "reject"
+    assert run(lines, CLOCKS, head).verdict == "reject"
     answer = run(lines, CLOCKS, head + "states = 300\n")
-    assert answer.provisional == "inconclusive" and "`states`" in answer.result.why
+    assert judgement(answer) == ("inconclusive", 20) and "`states`" in answer.result.why
 
 
 def test_identity_parameters_are_any_distinct_names(run: Any) -> None:
     head = "skip = ['OneOpen']\n"
-    assert run([event("s", "Open"), event("p", "Assist")], head=head).provisional == "accept"
-    assert run([event("s", "Open"), event("s", "Assist")], head=head).provisional == "reject"
-    assert run([event("s", "Open"), event("p", "Open")], head=head).provisional == "reject"
+    assert run([event("s", "Open"), event("p", "Assist")], head=head).verdict == "accept"
+    assert run([event("s", "Open"), event("s", "Assist")], head=head).verdict == "reject"
+    assert run([event("s", "Open"), event("p", "Open")], head=head).verdict == "reject"
 
 
 def test_a_repetition_ends_when_nothing_is_new(run: Any) -> None:
-    assert run([event("p", "spin", shift=2)], head="repeat = 2\n").provisional == "accept"
-    assert run([event("p", "spin", served=1)], head="repeat = 2\n").provisional == "reject"
-    assert run([event("p", "spin", shift=2)], head="repeat = 1\n").provisional == "inconclusive"
+    assert run([event("p", "spin", shift=2)], head="repeat = 2\n").verdict == "accept"
+    assert run([event("p", "spin", served=1)], head="repeat = 2\n").verdict == "reject"
+    assert judgement(run([event("p", "spin", shift=2)], head="repeat = 1\n")) == (
+        "inconclusive",
+        20,
+    )
 
 
 def test_the_diagnosis_says_that_names_bind_silent_steps(run: Any) -> None:
@@ -167,7 +172,7 @@ def test_the_diagnosis_says_that_names_bind_silent_steps(run: Any) -> None:
     silent = "[[silent]]\ndo = 'Rotate'\n"
     advice = 'args = { desk = "missing" }'
     assert any(advice in remedy for remedy in run(lines, silent).diagnosis.remedies)
-    assert run(lines, silent + advice).provisional == "accept"
+    assert run(lines, silent + advice, UNSERVED).verdict == "accept"
 
 
 def test_a_second_receipt_names_the_first(run: Any) -> None:
@@ -178,15 +183,15 @@ def test_a_second_receipt_names_the_first(run: Any) -> None:
         and "log:2" in reason
         and 'faults = ["duplication"]' in reason
     )
-    assert run(lines, head='faults = ["duplication <= 1"]\n').provisional == "accept"
-    assert run(lines, head='faults = ["duplicate <= 1"]\n').provisional == "accept"
+    assert run(lines, head=UNSERVED + 'faults = ["duplication <= 1"]\n').verdict == "accept"
+    assert run(lines, head=UNSERVED + 'faults = ["duplicate <= 1"]\n').verdict == "accept"
     assert run([*lines, lines[-1]], head='faults = ["duplication <= 1"]\n').place.endswith(":4")
 
 
 @pytest.mark.parametrize(("later", "verdict"), [(1.002, "accept"), (1.0021, "reject")])
 def test_the_uncertainty_is_inclusive(run: Any, later: float, verdict: str) -> None:
     lines = [event("p", "Sell", ts=1.0), event("q", "Restock", ts=later)]
-    assert run(lines, "[order]\nby = 'time'\nuncertainty = 0.002\n").provisional == verdict
+    assert run(lines, "[order]\nby = 'time'\nuncertainty = 0.002\n").verdict == verdict
 
 
 def test_a_cause_beyond_the_read_ahead_is_found(run: Any, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -195,7 +200,7 @@ def test_a_cause_beyond_the_read_ahead_is_found(run: Any, monkeypatch: pytest.Mo
     filler = [event("p", "Serve", vc={"p": n, "q": 1}) for n in range(2, 9)]
     for first, cause, verdict in (("Sell", "Restock", "accept"), ("Restock", "Sell", "reject")):
         lines = [event("p", first, vc={"p": 1, "q": 1}), *filler, event("q", cause, vc={"q": 1})]
-        assert run(lines, shuffled).provisional == verdict
+        assert run(lines, shuffled, UNSERVED).verdict == verdict
 
 
 def test_a_growing_log_waits_for_a_concurrent_line(
@@ -207,13 +212,13 @@ def test_a_growing_log_waits_for_a_concurrent_line(
     monkeypatch.setattr(time, "sleep", lambda _: write(tmp_path / "log", [lines.pop(0)]))
     binding = parse_binding(BINDING.replace('"shift[self]" = "shift"\n', "") + CLOCKS)
     result = validate(MODEL, [path], binding, follow=True)
-    assert result.provisional == "reject" and result.place == f"{path}:3"
+    assert result.verdict == "reject" and result.place == f"{path}:3"
 
 
 @pytest.mark.slow
 def test_the_memory_limit_is_added_to_what_the_process_has(run: Any) -> None:
     lines = [event("p", "Serve") for _ in range(900)]
-    assert run(lines, max_memory=30 << 20).provisional == "accept"
+    assert run(lines, head=UNSERVED, max_memory=30 << 20).verdict == "accept"
 
 
 STOCK = BINDING.replace("[after]", '[after]\nstock = "stock"') + CLOCKS
@@ -237,7 +242,7 @@ def test_mutate_agrees_with_validate_where_only_the_complete_search_accepts(tmp_
         (lines,) = outcome.mutant.apply_to_files([original])
         changed = write(tmp_path / f"mutant{n}", [line.data for line in lines])
         try:
-            verdict = validate(MODEL, changed, binding).provisional
+            verdict = validate(MODEL, changed, binding).verdict
         except UsageError:
             verdict = "reject"
         assert (outcome.status == "rejected") == (verdict == "reject"), outcome

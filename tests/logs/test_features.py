@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from judgements import judgement
 
 import spectrace
 from spectrace.core.base.command_result import CommandResult
@@ -93,12 +94,15 @@ do = "Up"
 when = "ev == 'tell'"
 do = "Tell(to = send.to)"
 """
+UNHEARD = 'not_checked = ["comparison heard[self] = heard"]\n'
 
 
 @pytest.fixture
 def run(tmp_path: Path) -> Any:
     """A function that validates `lines` (one log, or a list of logs).  The binding is `head`, BASE
     and `parts`, in this order; `names` is added to its [names].
+
+    If no line has the field `heard`, the binding declares that it is not compared.
     """
 
     def run(
@@ -111,8 +115,11 @@ def run(tmp_path: Path) -> Any:
     ) -> CommandResult:
         spec = tmp_path / "counters.spec"
         spec.write_text(SPEC.replace("NETWORK", network))
+        logs = lines if lines and isinstance(lines[0], list) else [lines]
+        if not any("heard" in x for file in logs for x in file):
+            head = UNHEARD + head
         files = []
-        for i, file in enumerate(lines if lines and isinstance(lines[0], list) else [lines]):
+        for i, file in enumerate(logs):
             path = tmp_path / f"log{i}.ndjson"
             path.write_text("".join(json.dumps(x) + "\n" for x in file))
             files.append(str(path))
@@ -137,12 +144,12 @@ def recv(node: str, src: str, k: int, mid: int, **more: Any) -> dict[str, Any]:
 
 def line(answer: CommandResult) -> int:
     """The number of the line at which the log is rejected."""
-    assert answer.result.verdict == "reject" and answer.result.stopped
+    assert (answer.verdict, answer.exit) == ("reject", 14) and answer.result.stopped
     return answer.result.stopped.event.lines[0].number
 
 
 def test_partial_observation(run: Any) -> None:
-    assert run([up("a", 1), {"ev": "up", "node": "a"}, up("a", 3)], RULES).verdict_exit == 0
+    assert run([up("a", 1), {"ev": "up", "node": "a"}, up("a", 3)], RULES).exit == 0
     assert line(run([up("a", 1), {"ev": "up", "node": "a"}, up("a", 2)], RULES)) == 3
 
 
@@ -155,14 +162,12 @@ def test_messages_by_id(run: Any, network: str) -> None:
         tell("a", "b", 2, 8),
         recv("b", "a", 1, 7, heard=1),
     ]
-    assert (
-        run([*good, recv("b", "a", 2, 8, heard=2)], IDS, RULES, network=network).verdict_exit == 0
-    )
+    assert run([*good, recv("b", "a", 2, 8, heard=2)], IDS, RULES, network=network).exit == 0
     assert line(run([*good, recv("b", "a", 2, 9)], IDS, RULES, network=network)) == 6
     assert line(run([*good, recv("c", "a", 2, 8)], IDS, RULES, network=network)) == 6
     assert line(run([*good, recv("b", "a", 3, 8)], IDS, RULES, network=network)) == 6
     twice = run([*good, recv("b", "a", 1, 7)], IDS, RULES, network=network)
-    assert twice.verdict_exit == (0 if network == "set" else 14)
+    assert twice.exit == (0 if network == "set" else 14)
 
 
 @pytest.mark.parametrize("network", ["set", "bag capacity 2", "fifo capacity 2"])
@@ -172,11 +177,11 @@ def test_two_messages_in_flight_cannot_share_an_id(run: Any, network: str) -> No
     answer = run(other, IDS, RULES, network=network)
     assert line(answer) == 4 and "the id 7 belongs to" in "\n".join(answer.lines(False))
     again = [*lines, recv("b", "a", 1, 7), tell("a", "b", 2, 7), recv("b", "a", 2, 7)]
-    assert run(again, IDS, RULES, network=network).verdict_exit == (14 if network == "set" else 0)
+    assert run(again, IDS, RULES, network=network).exit == (14 if network == "set" else 0)
     assert (
         run(
             [*lines[:2], tell("a", "b", 1, 7), recv("b", "a", 1, 7)], IDS, RULES, network=network
-        ).verdict_exit
+        ).exit
         == 0
     )
 
@@ -193,7 +198,7 @@ def test_an_id_is_received_as_often_as_it_was_sent(run: Any, network: str) -> No
         ([sent, sent, got, sent, got, got, got], 7),
     ):
         answer = run(lines, IDS, RULES, network=network)
-        assert (line(answer) if answer.verdict_exit else 0) == wrong
+        assert (line(answer) if answer.exit else 0) == wrong
 
 
 @pytest.mark.parametrize("network", ["bag capacity 3", "fifo capacity 3"])
@@ -202,37 +207,34 @@ def test_a_duplicated_message_is_received_twice(run: Any, network: str) -> None:
     sent = tell("a", "b", 0, 7)
     got = recv("b", "a", 0, 7)
     doubled = {"network": network, "faults": '["duplication"]'}
-    assert run([sent, got, got], IDS, RULES, twice, **doubled).verdict_exit == 0
+    assert run([sent, got, got], IDS, RULES, twice, **doubled).exit == 0
     assert line(run([sent, got, got, got], IDS, RULES, twice, **doubled)) == 4
-    assert run([sent, got, got, got], IDS, RULES, **doubled).verdict_exit == 0, (
-        "no rule limits the copies"
-    )
+    assert run([sent, got, got, got], IDS, RULES, **doubled).exit == 0, "no rule limits the copies"
     other = [up("a", 1), tell("a", "b", 1, 7), recv("b", "a", 1, 7)]
-    assert run([sent, got, *other], IDS, RULES, twice, **doubled).verdict_exit == 0
+    assert run([sent, got, *other], IDS, RULES, twice, **doubled).exit == 0
     assert line(run([sent, *other], IDS, RULES, twice, **doubled)) == 3
 
 
 def test_an_id_may_be_any_json_value(run: Any) -> None:
     for mid in ([1, 2], {"a": 1}, "x", 1.5, True):
         good = [tell("a", "b", 0, mid), recv("b", "a", 0, mid)]  # type: ignore[arg-type]
-        assert run(good, IDS, RULES).verdict_exit == 0
+        assert run(good, IDS, RULES).exit == 0
         assert line(run([*good, recv("b", "a", 0, mid)], IDS, RULES)) == 3  # type: ignore[arg-type]
-    assert run([tell("a", "b", 0, 1), recv("b", "a", 0, None)], IDS, RULES).verdict_exit == 0  # type: ignore[arg-type]
+    unnamed = run([tell("a", "b", 0, 1), recv("b", "a", 0, None)], IDS, RULES)  # type: ignore[arg-type]
+    assert judgement(unnamed) == ("inconclusive", 20, "comparison id")
 
 
 def test_fifo_keeps_the_order(run: Any) -> None:
     lines = [tell("a", "b", 0, 1), up("a", 1), tell("a", "b", 1, 2), recv("b", "a", 1, 2)]
     assert line(run(lines, IDS, RULES, network="fifo capacity 2")) == 4
-    assert run(lines, IDS, RULES, network="bag capacity 2").verdict_exit == 0
+    assert run(lines, IDS, RULES, network="bag capacity 2").exit == 0
     lost = "[[silent]]\ndo = 'loss'\nlimit = 1"
-    assert (
-        run(lines, IDS, RULES, lost, network="fifo capacity 2", faults='["loss"]').verdict_exit == 0
-    )
+    assert run(lines, IDS, RULES, lost, network="fifo capacity 2", faults='["loss"]').exit == 0
 
 
 def test_a_message_may_come_from_outside(run: Any) -> None:
     assert line(run([recv("a", "b", 3, 1, heard=3)], RULES)) == 1
-    assert run([recv("a", "b", 3, 1, heard=3)], "open = true", RULES).verdict_exit == 0
+    assert run([recv("a", "b", 3, 1, heard=3)], "open = true", RULES).exit == 0
 
 
 def test_several_lines_are_one_event(run: Any) -> None:
@@ -247,7 +249,7 @@ def test_several_lines_are_one_event(run: Any) -> None:
         {"node": "a", "t": 2, "now": 2},
     ]
     more = "[fields]\nn = 'last.now'"
-    assert run(lines, RULES, "[group]\nby = 't'", more).verdict_exit == 0
+    assert run(lines, RULES, "[group]\nby = 't'", more).exit == 0
     lines[3]["now"] = 2
     assert line(run(lines, RULES, "[group]\nby = 't'", more)) == 1
 
@@ -260,7 +262,7 @@ def test_lines_from_begin_to_end_are_one_event(run: Any) -> None:
         {"node": "a", "end": 1, "n": 1},
     ]
     group = "[group]\nbegin = 'has(ev)'\nend = 'has(end)'\n[fields]\nn = 'last.n'"
-    assert run(lines, RULES, group).verdict_exit == 0
+    assert run(lines, RULES, group).exit == 0
     assert run(lines, RULES, group).result.events == 2
 
 
@@ -268,10 +270,10 @@ def test_lines_from_begin_to_end_are_one_event(run: Any) -> None:
 def test_one_line_is_several_steps(run: Any) -> None:
     rule = '[[event]]\nwhen = "ev == \'many\'"\ndo = "Jump{len(bys)}(by = bys[i]); Up?; Up*"\n'
     many = [{"ev": "many", "node": "a", "bys": [1, 2], "n": 7}]
-    assert run(many, rule).verdict_exit == 0
+    assert run(many, rule).exit == 0
     assert line(run([{"ev": "many", "node": "a", "bys": [1, 2], "n": 2}], rule)) == 1
     few = run(many, rule, head="repeat = 2\n")
-    assert (few.verdict_exit, few.result.verdict) == (20, "inconclusive")
+    assert judgement(few) == ("inconclusive", 20)
 
 
 @pytest.mark.long(reason="it needs a large input")
@@ -282,9 +284,7 @@ def test_a_line_may_send_thousands_of_messages(run: Any) -> None:
     """
     send = "id = 'id'\n[send]\neach = 'said'\nmessage = \"{ 'type': 'Told', 'n': 0 }\"\nto = 'it'\n"
     rule = "[[event]]\ndo = \"(Tell(to = 'b') | Tell(to = 'c')){len(said)}\"\n"
-    assert (
-        run([{"node": "a", "said": [*["b"] * 1200, "c", "c", "b"]}], send, rule).verdict_exit == 0
-    )
+    assert run([{"node": "a", "said": [*["b"] * 1200, "c", "c", "b"]}], send, rule).exit == 0
     assert line(run([{"node": "a", "said": [*["b"] * 40, "c", "c", "b", "a"]}], send, rule)) == 1
 
 
@@ -297,20 +297,20 @@ def test_named_fields_with_comprehensions_and_rounds(run: Any) -> None:
     )
     fields += "last = '{x: k for k, x in enumerate(said)}'\nnow = 'bys[i] - 1'\n"
     rule = "[[event]]\ndo = 'Jump{len(bys)}(by = now)'\n"
-    assert run([{"node": "a", "said": [7, 8, 7, 9], "n": 2}], rule, fields).verdict_exit == 0
-    assert run([{"node": "a", "said": list(range(100)), "n": 50}], rule, fields).verdict_exit == 0
+    assert run([{"node": "a", "said": [7, 8, 7, 9], "n": 2}], rule, fields).exit == 0
+    assert run([{"node": "a", "said": list(range(100)), "n": 50}], rule, fields).exit == 0
 
 
 def test_one_of_several_steps(run: Any) -> None:
     rule = '[[event]]\ndo = "Up | Jump"\nrequire = ["n[self] >= 2"]\n'
-    assert run([{"node": "a", "n": 2}], rule).verdict_exit == 0
+    assert run([{"node": "a", "n": 2}], rule).exit == 0
     assert line(run([{"node": "a", "n": 1}], rule)) == 1
 
 
 def test_silent_steps_are_bounded_and_counted(run: Any) -> None:
     quiet = '[[silent]]\ndo = "Up"\nlimit = 2\nrun = 2\n'
     answer = run([up("a", 1), up("a", 4), up("a", 5)], RULES, quiet)
-    assert answer.verdict_exit == 0 and answer.silent() == (2,)
+    assert answer.exit == 0 and answer.silent() == (2,)
     assert line(run([up("a", 1), up("a", 3), up("a", 6)], RULES, quiet)) == 3
 
 
@@ -325,13 +325,13 @@ def test_a_silent_step_is_tried_before_a_matching_event(run: Any) -> None:
     ]
     assert line(run(lines, IDS, RULES)) == 5
     answer = run(lines, IDS, RULES, quiet, faults='["crash(Node)"]')
-    assert answer.verdict_exit == 0 and answer.silent() == (1,)
+    assert answer.exit == 0 and answer.silent() == (1,)
 
 
 def test_the_first_lines_give_the_initial_state(run: Any) -> None:
     rule = "[[event]]\nwhen = \"ev == 'start'\"\nset = { 'n[self]' = 'n' }\n"
     start = {"ev": "start", "node": "a", "n": 40}
-    assert run([start, up("a", 41), up("b", 1)], RULES, rule).verdict_exit == 0
+    assert run([start, up("a", 41), up("b", 1)], RULES, rule).exit == 0
     assert line(run([up("a", 1), start], RULES, rule)) == 2
 
 
@@ -345,7 +345,7 @@ def test_a_missing_update_means_no_change(run: Any) -> None:
             [{"ev": "maybe", "node": "a", "new": 1}, {"ev": "maybe", "node": "a"}, up("a", 2)],
             RULES,
             rule,
-        ).verdict_exit
+        ).exit
         == 0
     )
     assert line(run([{"ev": "maybe", "node": "a"}, up("a", 2)], RULES, rule)) == 2
@@ -360,7 +360,7 @@ def test_a_missing_update_means_no_change(run: Any) -> None:
 def test_an_event_without_steps_checks_conditions(run: Any) -> None:
     rule = '[[event]]\nwhen = "ev == \'look\'"\nrequire = ["exists q: Node. sent Told(n[self]) to q"]\n'
     lines = [up("a", 1), tell("a", "b", 1, 7), {"ev": "look", "node": "a"}]
-    assert run(lines, RULES, rule).verdict_exit == 0
+    assert run(lines, RULES, rule).exit == 0
     assert line(run([up("a", 1), {"ev": "look", "node": "a"}], RULES, rule)) == 2
 
 
@@ -379,7 +379,7 @@ def test_a_violated_property_is_named(run: Any, tmp_path: Path) -> None:
     assert (
         validate(
             spectrace.load(spec), [str(log)], parse_binding("skip = ['NotBad']\n" + binding)
-        ).verdict_exit
+        ).exit
         == 0
     )
 
@@ -403,23 +403,23 @@ def test_files_are_merged_by_clocks(run: Any) -> None:
     two[2] = tell("b", "a", 1, 8, **clock(2, 3))
     one[2]["k"] = 1
     for files in ([one, two], [two, one]):
-        assert run(files, IDS, RULES, order).verdict_exit == 0
+        assert run(files, IDS, RULES, order).exit == 0
     incomplete = run([one[1:], two], IDS, RULES, order)
-    assert incomplete.verdict_exit == 14
+    assert incomplete.exit == 14
 
 
 def test_a_file_that_contradicts_its_clocks(run: Any) -> None:
     lines = [recv("b", "a", 0, 7, **clock(1, 1)), tell("a", "b", 0, 7, **clock(1, 0))]
     answer = run(lines, IDS, RULES, "[order]\nby = 'clock'\n")
     assert line(answer) == 1 and answer.diagnosis.about == "order"
-    assert run(lines, IDS, RULES, "[order]\nby = 'clock'\nshuffled = true\n").verdict_exit == 0
+    assert run(lines, IDS, RULES, "[order]\nby = 'clock'\nshuffled = true\n").exit == 0
 
 
 def test_sends_come_before_receives(run: Any) -> None:
     lines = [recv("b", "a", 0, 7), tell("a", "b", 0, 7)]
     answer = run(lines, IDS, RULES)
     assert line(answer) == 1 and answer.diagnosis.about == "order"
-    assert run(lines, IDS, RULES, "[order]\nby = 'pairs'\n").verdict_exit == 0
+    assert run(lines, IDS, RULES, "[order]\nby = 'pairs'\n").exit == 0
 
 
 def test_lines_of_one_node_are_not_reordered(run: Any) -> None:
@@ -430,10 +430,10 @@ def test_lines_of_one_node_are_not_reordered(run: Any) -> None:
 
 def test_events_within_the_uncertainty_are_reordered(run: Any) -> None:
     lines = [recv("b", "a", 0, 7, ts=1.0), tell("a", "b", 0, 7, ts=1.002)]
-    assert run(lines, IDS, RULES, "[order]\nby = 'time'\nuncertainty = 0.005\n").verdict_exit == 0
-    assert run(lines, IDS, RULES, "[order]\nby = 'time'\nuncertainty = 0.001\n").verdict_exit == 14
+    assert run(lines, IDS, RULES, "[order]\nby = 'time'\nuncertainty = 0.005\n").exit == 0
+    assert run(lines, IDS, RULES, "[order]\nby = 'time'\nuncertainty = 0.001\n").exit == 14
     later = [*lines, up("b", 1, ts=2.0), up("a", 1, ts=2.001)]
-    assert run(later, IDS, RULES, "[order]\nby = 'time'\nuncertainty = 0.005\n").verdict_exit == 0
+    assert run(later, IDS, RULES, "[order]\nby = 'time'\nuncertainty = 0.005\n").exit == 0
 
 
 LOOSE = "[order]\nby = 'time'\nuncertainty = 0.005\nlazy = true\nloose = \"ev == 'recv'\"\n"
@@ -441,7 +441,7 @@ LOOSE = "[order]\nby = 'time'\nuncertainty = 0.005\nlazy = true\nloose = \"ev ==
 
 def test_only_loose_events_may_be_late(run: Any) -> None:
     early = [recv("b", "a", 0, 7, ts=1.0), tell("a", "b", 0, 7, ts=1.002)]
-    assert run(early, IDS, RULES, LOOSE).verdict_exit == 0
+    assert run(early, IDS, RULES, LOOSE).exit == 0
     assert line(run(early, IDS, RULES, LOOSE.replace("'recv'", "'up'"))) == 1
 
 
@@ -453,11 +453,11 @@ def test_a_postponed_event_postpones_later_ones_of_its_node(run: Any) -> None:
         up("a", 1, ts=1.001),
         tell("a", "b", 1, 7, ts=1.002),
     ]
-    assert run(lines, IDS, RULES, LOOSE).verdict_exit == 0
+    assert run(lines, IDS, RULES, LOOSE).exit == 0
     late = [*lines[:3], tell("a", "b", 1, 7, ts=1.009)]
     answer = run(late, IDS, RULES, LOOSE)
     # the postponed line, not the one that ended its wait
-    assert answer.verdict_exit == 14 and line(answer) == 1
+    assert answer.exit == 14 and line(answer) == 1
 
 
 def test_the_receipt_of_an_unsent_id_is_not_postponed(run: Any) -> None:
@@ -468,16 +468,14 @@ def test_the_receipt_of_an_unsent_id_is_not_postponed(run: Any) -> None:
     early = [recv("b", "a", 0, 7, ts=1.0), tell("a", "b", 0, 7, ts=1.002)]
     assert line(run(early, IDS, RULES, strict)) == 1
     assert (
-        run(
-            early, IDS, RULES, strict.replace("id if ev == 'recv'", "other if ev == 'recv'")
-        ).verdict_exit
+        run(early, IDS, RULES, strict.replace("id if ev == 'recv'", "other if ev == 'recv'")).exit
         == 0
     )
 
 
 def test_a_header_needs_no_time(run: Any) -> None:
     lines = [{"ev": "up", "n": 5}, up("a", 1, ts=1.0)]
-    assert run(lines, RULES, LOOSE, head="ignore = ['not has(node)']\n").verdict_exit == 0
+    assert run(lines, RULES, LOOSE, head="ignore = ['not has(node)']\n").exit == 0
 
 
 def test_files_are_merged_by_time_if_the_binding_says_so(run: Any) -> None:
@@ -486,14 +484,14 @@ def test_files_are_merged_by_time_if_the_binding_says_so(run: Any) -> None:
     files = [[{"header": "b"}, *two, tell("b", "a", 1, 8, ts=4.0)], one]
     head = "ignore = ['has(header)']\n"
     for logs in (files, files[::-1]):
-        assert run(logs, IDS, RULES, "[order]\nmerge = true\n", head=head).verdict_exit == 0
-        assert run(logs, IDS, RULES, head=head).verdict_exit == 14
+        assert run(logs, IDS, RULES, "[order]\nmerge = true\n", head=head).exit == 0
+        assert run(logs, IDS, RULES, head=head).exit == 14
     untimed = [[{k: v for k, v in x.items() if k != "ts"} for x in file] for file in files]
     with pytest.raises(UsageError, match="this line has no `ts`"):
         run(untimed, IDS, RULES, "[order]\nmerge = true\n", head=head)
     with pytest.raises(UsageError, match="neither a number nor a date"):
         run([[up("b", 1, ts="soon")], one], IDS, RULES, "[order]\nmerge = true\n", head=head)
-    assert run(untimed[0][:2], IDS, RULES, "[order]\nmerge = true\n", head=head).verdict_exit == 0
+    assert run(untimed[0][:2], IDS, RULES, "[order]\nmerge = true\n", head=head).exit == 0
 
 
 def test_merge_orders_concurrent_events_by_time(run: Any) -> None:
@@ -503,13 +501,11 @@ def test_merge_orders_concurrent_events_by_time(run: Any) -> None:
     ]
     order = "[order]\nby = 'clock'\nmerge = true\n"
     for logs in (files, files[::-1]):
-        assert run(logs, RULES, order).verdict_exit == 0
-    assert (
-        run(files, RULES, order.replace("true", "false")).verdict_exit == 0
-    )  # the clocks leave it open
-    assert run([[{**files[0][0], "ts": 1.0}], files[1]], RULES, order).verdict_exit == 14
+        assert run(logs, RULES, order).exit == 0
+    assert run(files, RULES, order.replace("true", "false")).exit == 0  # the clocks leave it open
+    assert run([[{**files[0][0], "ts": 1.0}], files[1]], RULES, order).exit == 14
     later = [[{**files[0][0], "ts": 1.0, "vc": {"a": 1, "b": 1}}], files[1]]
-    assert run(later, RULES, order).verdict_exit == 0  # clocks come first
+    assert run(later, RULES, order).exit == 0  # clocks come first
 
 
 @pytest.mark.verdict
@@ -523,7 +519,7 @@ def test_agree_rejects_lines_that_differ(run: Any) -> None:
     ]
     lines[0]["id"] = lines[0]["send"]["id"]
     lines[2]["id"] = lines[2]["send"]["id"]
-    assert run(lines, IDS, RULES, agree).verdict_exit == 0
+    assert run(lines, IDS, RULES, agree).exit == 0
     lines[3]["what"] = [1]
     answer = run(lines, IDS, RULES, agree)
     assert line(answer) == 4 and answer.diagnosis.about == "behaviour"
@@ -573,7 +569,7 @@ def test_too_many_open_parameters_need_the_solver(run: Any) -> None:
         "[[event]]\nwhen = \"ev == 'leap'\"\ndo = 'Leap'\n"
         "args = { one = 'a', two = 'b', three = 'c' }"
     )
-    assert run([{"ev": "leap", "node": "a", "n": 6, "a": 1}], rule).verdict_exit == 0
+    assert run([{"ev": "leap", "node": "a", "n": 6, "a": 1}], rule).exit == 0
     assert run([{"ev": "leap", "node": "a", "n": 6}], rule).result.is_solved
     with without_solver(), pytest.raises(spectrace.UsageError, match="taken in 125,000 ways"):
         run([{"ev": "leap", "node": "a", "n": 6}], rule)
@@ -584,10 +580,7 @@ def test_a_compressed_log(run: Any, tmp_path: Path) -> None:
     packed = tmp_path / "log.ndjson.gz"
     packed.write_bytes(gzip.compress((tmp_path / "log0.ndjson").read_bytes()))
     binding = parse_binding(BASE.replace("FAULTS", "[]") + RULES)
-    assert (
-        validate(spectrace.load(tmp_path / "counters.spec"), [str(packed)], binding).verdict_exit
-        == 0
-    )
+    assert validate(spectrace.load(tmp_path / "counters.spec"), [str(packed)], binding).exit == 0
     packed.write_bytes(packed.read_bytes()[:-9])
     with pytest.raises(spectrace.UsageError):
         validate(spectrace.load(tmp_path / "counters.spec"), [str(packed)], binding)
@@ -599,7 +592,7 @@ def test_a_last_line_that_is_cut_off_is_left_out(run: Any, tmp_path: Path) -> No
     binding = parse_binding(BASE.replace("FAULTS", "[]") + RULES)
     log.write_text(log.read_text() + '{"ev": "up", "no')
     answer = validate(spectrace.load(tmp_path / "counters.spec"), [str(log)], binding)
-    assert answer.verdict_exit == 0 and answer.data()["warnings"][0].endswith(
+    assert answer.exit == 0 and answer.data()["warnings"][0].endswith(
         "log0.ndjson:2: this last line is cut off, and left out"
     )
     log.write_text(log.read_text() + "\n")
@@ -609,7 +602,7 @@ def test_a_last_line_that_is_cut_off_is_left_out(run: Any, tmp_path: Path) -> No
 
 def test_a_vector_clock_must_advance(run: Any) -> None:
     # it may begin anywhere
-    assert run([up("a", 1, **clock(-1, 0))], RULES, "[order]\nby = 'clock'\n").verdict_exit == 0
+    assert run([up("a", 1, **clock(-1, 0))], RULES, "[order]\nby = 'clock'\n").exit == 0
     lines = [up("a", 1, **clock(1, 0)), up("b", 1, **clock(0, 1)), up("b", 2, **clock(0, 1))]
     assert line(run(lines, IDS, RULES, "[order]\nby = 'clock'\n")) == 3
 
@@ -629,7 +622,7 @@ def test_a_vector_clock_includes_its_predecessor_and_the_message(
     if a == (1, 1):  # a later clock of b lacks the entry for a
         lines = [*lines, up("b", 2, **clock(0, 4))]
     answer = run(lines, IDS, RULES, "[order]\nby = 'clock'\n")
-    assert (line(answer) if answer.verdict_exit else 0) == wrong
+    assert (line(answer) if answer.exit else 0) == wrong
     assert not wrong or answer.diagnosis.about == "order"
 
 
@@ -681,7 +674,7 @@ def test_the_receiver_is_inferred_from_the_message(
         '[[event]]\nwhen = "ev == \'recv\'"\ndo = "receive"\nrequire = ["heard[who] == 1"]\n'
     )
     answer = run(lines, IDS, RULES, receive_rule, network=network, names='who = "Node = who"\n')
-    assert (line(answer) if answer.verdict_exit else 0) == wrong
+    assert (line(answer) if answer.exit else 0) == wrong
 
 
 def test_a_binding_without_self_gets_a_warning(tmp_path: Path, run: Any) -> None:
@@ -751,7 +744,10 @@ def test_the_id_of_a_broadcast_fixes_sender_and_receiver(
         [str(tmp_path / "log")],
         parse_binding(BROADCAST_BINDING, "crowd.toml"),
     )
-    assert (line(answer) if answer.verdict_exit else 0) == wrong
+    if by == "somebody":  # it is no process, so the sender cannot be compared
+        assert judgement(answer) == ("inconclusive", 20, "comparison got.by")
+    else:
+        assert (line(answer) if answer.exit else 0) == wrong
     if wrong and network == "set":  # in a bag, the spec's copies name their receivers
         assert ("was sent to b" if node == "c" else "was sent by a") in "\n".join(
             answer.lines(False)

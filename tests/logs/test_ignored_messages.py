@@ -99,10 +99,10 @@ def test_every_ballot_and_term_check_is_needed(protocol, network, has_ids, tmp_p
     for seed in keeping:
         for keeps in (False, True):
             result = validate(spec, run(seed, keeps=keeps))
-            assert result.provisional == "accept", (seed, keeps, result)
+            assert result.verdict == "accept", (seed, keeps, result)
     for check in CHECKS[protocol]:
         seed = next(seed for seed in range(2000) if run(seed, without=check) != run(seed))
-        assert validate(spec, run(seed, without=check)).provisional == "reject", (seed, check)
+        assert validate(spec, run(seed, without=check)).verdict == "reject", (seed, check)
 
 
 QUEUE = """protocol queue
@@ -174,7 +174,7 @@ def validate_queue(folder, network, steps, do="receive?"):
     ],
 )
 def test_lines_that_take_no_step(network, steps, verdict, tmp_path):
-    assert validate_queue(tmp_path, network, steps).provisional == verdict
+    assert validate_queue(tmp_path, network, steps).verdict == verdict
 
 
 ECHO = """protocol echo
@@ -221,14 +221,17 @@ def test_a_kept_message_is_noticed_later(steps, by, verdict, tmp_path):
     """`!`: the line says that the node has the item."""
     spec = tmp_path / "echo.spec"
     spec.write_text(ECHO)
-    (tmp_path / "binding.toml").write_text(ECHO_RULES + f'order = {{ by = "{by}", node = "node" }}')
+    rules = ECHO_RULES + 'not_checked = ["comparison has_item[self] = has_item"]\n' * (
+        "!" not in steps
+    )
+    (tmp_path / "binding.toml").write_text(rules + f'order = {{ by = "{by}", node = "node" }}')
     lines = []
     for node, ev, *marks in map(str.split, steps.split(", ")):
         clock = {"a": 1, node: 1 + sum(line["node"] == node for line in lines)}
         lines.append({"node": node, "ev": ev, "vc": clock} | ({"has_item": True} if marks else {}))
-    assert validate(spec, lines).provisional == verdict
+    assert validate(spec, lines).verdict == verdict
 
 
 def test_a_rule_that_demands_a_step_gets_a_hint(tmp_path):
     result = validate_queue(tmp_path, "set", "make 1, get 1 -> 0", do="receive")
-    assert result.provisional == "reject" and "`receive?`" in str(result)
+    assert result.verdict == "reject" and "`receive?`" in str(result)

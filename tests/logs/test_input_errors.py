@@ -6,6 +6,7 @@ import lzma
 from pathlib import Path
 
 import pytest
+from judgements import judgement
 
 import spectrace
 from spectrace.core.base.errors import UsageError
@@ -113,7 +114,7 @@ def test_a_byte_order_mark(tmp_path: Path) -> None:
     assert (
         validate(
             spectrace.load("two_phase_commit"), [str(file)], parse_binding(GOOD, "binding.toml")
-        ).verdict_exit
+        ).exit
         == 0
     )
 
@@ -154,7 +155,9 @@ def test_a_size_may_have_one_more_name_or_a_quoted_number(tmp_path: Path) -> Non
     by_number = '[sizes]\nRM = { max = "n", plus = "1" }\n[[event]]\ndo = "Prepare"'
     for text in (by_name, by_number):
         answer = validate("two_phase_commit", log, parse_binding(text))
-        assert answer.provisional == "accept" and answer.result.instance.sizes["RM"] == 2
+        # The instance has three, and the decision depends on them all.
+        assert judgement(answer) == ("inconclusive", 20, "configuration size of RM")
+        assert answer.result.instance.sizes["RM"] == 2
 
 
 @pytest.mark.parametrize("text", ["(", "]", ";", "{|"])
@@ -171,4 +174,4 @@ Next == Clear \\/ \\E v \\in {{"{text}"}} : Put(v)
     (tmp_path / "Box.cfg").write_text("INIT Init NEXT Next")
     (tmp_path / "log.ndjson").write_text(LINE)
     binding = parse_binding(f"[[event]]\ndo = \"Put(v = '{text}'); Clear\"")
-    assert validate(tmp_path / "Box.tla", tmp_path / "log.ndjson", binding).provisional == "accept"
+    assert validate(tmp_path / "Box.tla", tmp_path / "log.ndjson", binding).verdict == "accept"

@@ -32,4 +32,4 @@ def test_only_the_results_of_python_are_accepted(name, search, tmp_path):
         log.write_text(json.dumps({"out": logged[0], "n": logged[1]}) + "\n")
         with search():
             answer = validate(model, [str(log)], parse_binding(BINDING))
-        assert (answer.verdict_exit == 0) == (logged in results), str(answer)
+        assert answer.exit == (0 if logged in results else 14), str(answer)

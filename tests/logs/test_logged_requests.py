@@ -5,6 +5,7 @@ import random
 from pathlib import Path
 
 import pytest
+from judgements import judgement
 
 import spectrace
 
@@ -119,9 +120,10 @@ def test_equal_calls_without_replies_do_not_multiply_the_candidates(validate, en
 def test_a_call_without_a_reply_is_kept_for_a_step_that_needs_it(validate):
     lost = [f"write {n} a" for n in range(12)]
     given_up = ["write 99 a, stored, copied, acked, unknown 99"] * 6
-    for steps, verdict in ((18, "accept"), (19, "reject")):
+    unanswered = ("inconclusive", 20, "property Linearizable")  # no call has a reply
+    for steps, expected in ((18, unanswered), (19, ("reject", 14))):
         log = ", ".join([*lost, *given_up, *["stored, copied, acked"] * (steps - 6)])
-        assert validate(log).provisional == verdict
+        assert judgement(validate(log)) == expected
 
 
 def test_requests_that_match_no_line_need_a_declaration(validate):
@@ -154,16 +156,17 @@ def test_the_history_is_checked_against_the_object(validate):
 
 
 def test_what_a_binding_leaves_out_is_listed(validate):
-    def list_subjects(log, binding):
+    def list_subjects(log, binding, expected=("accept", 0)):
         result = validate(log, binding)
-        assert result.provisional == "accept"
+        assert judgement(result) == expected
         return {entry.subject for entry in result.not_checked}
 
     assert list_subjects("stored", HEAD + EVENTS) >= {"request write", "request get"}
     assert list_subjects(RIGHT, BINDING.replace("value = 'v'\n", "")) == {"reply", "v", "on Copy.v"}
     only_reads = BINDING.replace("name = 'write'", "name = 'get'")
     left_out = {"request write", "Linearizable", "reply refused"}
-    assert list_subjects("stored, get 1, ok 1", only_reads) >= left_out
+    without_writes = ("inconclusive", 20, "property Linearizable")
+    assert list_subjects("stored, get 1, ok 1", only_reads, without_writes) >= left_out
 
 
 def test_a_result_is_unread_in_a_line_that_is_no_reply(validate):

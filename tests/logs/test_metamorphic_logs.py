@@ -9,6 +9,7 @@ import random
 from pathlib import Path
 
 import pytest
+from judgements import judgement, verdict_despite
 
 import spectrace
 from spectrace.core.base.errors import UsageError
@@ -145,13 +146,19 @@ class Layout:
         return sorted(files)
 
 
-def validate(spec, logs, binding):
+def validate(spec, logs, binding, *gaps):
+    """The verdict despite these gaps, and the subjects of all that is listed."""
     Path("b.toml").write_text(binding or "")
     try:
         result = spectrace.validate(spec, logs, None if binding is None else "b.toml")
     except UsageError:
         return "error", []
-    return result.provisional, [entry.subject for entry in result.not_checked]
+    return verdict_despite(result, *gaps), [entry.subject for entry in result.not_checked]
+
+
+def expect_gaps(lines):
+    """Without its node, a line cannot say whose `paid` it has."""
+    return ["comparison paid*"] * any("node" not in line for line in lines)
 
 
 def break_one_thing(rng, lines, layout):
@@ -189,7 +196,8 @@ def test_a_broken_log_is_rejected_or_the_item_is_listed(spec, drawn):
         while is_behaviour(broken):
             broken = copy.deepcopy(lines)
             names = break_one_thing(rng, broken, layout)
-        verdict, listed = validate(spec, layout.write(broken), layout.binding)
+        gaps = expect_gaps(broken)
+        verdict, listed = validate(spec, layout.write(broken), layout.binding, *gaps)
         if "vc" in names:  # what refutes the new order may be a part that the binding leaves out
             names |= {*listed} - {"Enter", "Leave", "Flee"}
         amounts = {f"{layout.prefix}total", f"{layout.prefix}paid"}
@@ -198,6 +206,13 @@ def test_a_broken_log_is_rejected_or_the_item_is_listed(spec, drawn):
         assert verdict != "accept" or names.intersection(listed), (seed, names, listed)
         outcomes.add(verdict)
     assert outcomes >= {"accept", "reject"}
+
+
+FALSE_RULES = [  # with the kind and the subject of the gap
+    ('[[event]]\nname = "x"\nwhen = "ev == \'Enter\'"\nrequire = ["total < 0"]', "event", "x"),
+    ('[before]\n"total + 77" = "totl"', "comparison", "total + 77 = totl"),
+    ('[[agree]]\nof = "nod"\nfield = "ev"', "comparison", "ev"),
+]
 
 
 @pytest.mark.parametrize("spec", LANGUAGES)
@@ -209,18 +224,16 @@ def test_a_broken_rule_is_noticed_or_listed(spec, drawn):
         layout, lines = Layout(rng, spec), draw_run(rng)
         if not layout.has_rules:
             continue
-        false_rule = rng.choice(
-            [
-                '[[event]]\nname = "x"\nwhen = "ev == \'Enter\'"\nrequire = ["total < 0"]',
-                '[before]\n"total + 77" = "totl"',
-                '[[agree]]\nof = "nod"\nfield = "ev"',
-            ]
-        )
+        false_rule, kind, subject = rng.choice(FALSE_RULES)
         logs = layout.write(lines)
         before = validate(spec, logs, layout.binding)[1]
-        verdict, listed = validate(spec, logs, f"{layout.binding}{false_rule}")
-        assert verdict == "accept"
-        assert {*listed} - {*before} in ({"x"}, {"total + 77 = totl"}, {"ev"}), seed
+        Path("b.toml").write_text(layout.binding + false_rule)
+        result = spectrace.validate(spec, logs, "b.toml")
+        # After a rule with a narrower condition, it counts as merely unused.
+        is_unused = kind == "event" and "ev == 'Enter' and" in layout.binding
+        expected = ("accept", 0) if is_unused else ("inconclusive", 20, f"{kind} {subject}")
+        assert judgement(result) == expected, seed
+        assert {entry.subject for entry in result.not_checked} - {*before} == {subject}, seed
 
 
 def draw_default_logs(rng):
@@ -262,8 +275,9 @@ def test_adding_nothing_changes_no_verdict_for_a_spec(drawn):
         break_one_thing(rng, lines, layout)
         logs = layout.write(lines)
         nothing = rng.choice(["[order]", '[order]\nnode = "node"', "[before]", "[values.Node]"])
-        expected = validate("gate.spec", logs, layout.binding)
-        assert validate("gate.spec", logs, layout.binding + nothing) == expected, seed
+        gaps = expect_gaps(lines)
+        expected = validate("gate.spec", logs, layout.binding, *gaps)
+        assert validate("gate.spec", logs, layout.binding + nothing, *gaps) == expected, seed
 
 
 @pytest.mark.parametrize("drawn", seeds(4, 20), ids=str)

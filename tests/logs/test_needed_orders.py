@@ -106,7 +106,9 @@ def validate(
             rules.append(f'[[event]]\nwhen = "step == \'{step}\'"\ndo = "{step}"')
         Path("binding.toml").write_text("\n".join(rules))
         Path("log").write_text("".join(json.dumps(line) + "\n" for line in lines))
-        return spectrace.validate(spec, "log", "binding.toml").provisional
+        result = spectrace.validate(spec, "log", "binding.toml")
+        assert not result.gaps, str(result)
+        return result.verdict
 
     return call
 
@@ -124,9 +126,11 @@ def test_a_read_of_a_whole_map_waits_for_the_write_of_one_cell(validate: Validat
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("spec", ["relay.spec", "Relay.tla"])
 def test_an_evaluation_error_makes_an_unread_variable_count(validate: Validate, spec: str) -> None:
-    assert validate(f"{DETOUR}, One Zero, Divide", spec) == "accept"
-    assert validate(f"{DETOUR}, Zero One, Divide", spec) == "accept"
-    assert validate(f"{DETOUR}, One, Zero, Divide", spec) != "accept"
+    # In TLA+, the order that divides by zero is a gap if it was tried.
+    errors = 'not_checked = ["states errors"]' * (spec == "Relay.tla")
+    assert validate(f"{DETOUR}, One Zero, Divide", spec, errors) == "accept"
+    assert validate(f"{DETOUR}, Zero One, Divide", spec, errors) == "accept"
+    assert validate(f"{DETOUR}, One, Zero, Divide", spec, errors) != "accept"
 
 
 def test_an_invariant_about_entries_orders_the_changes_of_one_key(validate: Validate) -> None:

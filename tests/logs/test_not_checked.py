@@ -4,6 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
+from judgements import judgement
 
 import spectrace
 from spectrace.core.base.errors import UsageError
@@ -184,7 +185,8 @@ def test_the_lines_of_one_file_must_agree_with_their_clocks(per):
         {"room": "x", "node": "a", "vc": {"a": 1, "b": 1}},
         {"room": "y", "node": "b", "vc": {"b": 1}},
     ]
-    assert validate(lines[::-1], SPEC_RULES, "lamps.spec", per=per).provisional == "accept"
+    ordered = validate(lines[::-1], SPEC_RULES, "lamps.spec", per=per)
+    assert judgement(ordered) == ("inconclusive", 20, "comparison bulb[r] = bulb")  # no line has it
     assert validate(lines, SPEC_RULES, "lamps.spec", per=per).place == "log:2"
     result = validate(lines, SPEC_RULES + 'order.by = "file"', "lamps.spec", per=per)
     assert "clock:vc" in listed(result)

@@ -42,6 +42,7 @@ event = [
 BOTH = pytest.mark.parametrize("name", ["hotel.spec", "Hotel.tla"])
 ARRIVALS = [{"ev": "in", "g": f"g{n}"} for n in range(30)]
 LEAVES = {"ev": "out", "g": "g0"}
+NO_ROOMS = 'not_checked = ["comparison room[g] = was"]\n'  # for logs without that field
 SILENT = 'silent = [{ do = "Leave", args.g = "missing" }]'
 
 
@@ -91,8 +92,8 @@ def test_a_solved_log_is_audited_and_accounted_for():
 def test_a_billion_initial_states_are_not_listed(is_wrong):
     spec = SPEC.replace("    require room[g] == 0", "    require g in booked\n    booked -= {g}")
     spec += "var booked: set[Guest] in subsets(Guest)\n"
-    result = validate(ARRIVALS + ARRIVALS[:is_wrong], spec=spec)
-    assert (result.provisional, result.place) == [("accept", None), ("reject", "log:31")][is_wrong]
+    result = validate(ARRIVALS + ARRIVALS[:is_wrong], keys=NO_ROOMS, spec=spec)
+    assert (result.verdict, result.place) == [("accept", None), ("reject", "log:31")][is_wrong]
 
 
 @pytest.mark.slow
@@ -107,7 +108,7 @@ def test_the_furthest_line_is_a_suspect(name, stop):
         result = validate(
             [*ARRIVALS, LEAVES, LEAVES], name, progress=stop_at_suspect, time_limit=999
         )
-    assert result.provisional == "inconclusive" and result.place is None
+    assert result.verdict == "inconclusive" and not result.gaps and result.place is None
     assert result.data()["suspect"]["place"] == "log:32" and "`room[g] > 0` is false" in str(result)
 
 
@@ -129,9 +130,8 @@ def test_silent_steps_wait_until_they_are_noticed(name):
 @pytest.mark.parametrize(("when", "verdict"), [("g == 'g1'", "accept"), ("false", "reject")])
 def test_a_silent_step_may_be_allowed_only_before_another_line(name, when, verdict):
     lines = [line | {"r": 1} for line in [*ARRIVALS[:2], ARRIVALS[0]]]
-    assert (
-        validate(lines, name, SILENT.replace("}", f', when = "{when}" }}')).provisional == verdict
-    )
+    silent = SILENT.replace("}", f', when = "{when}" }}')
+    assert validate(lines, name, NO_ROOMS + silent).verdict == verdict
 
 
 @BOTH
@@ -166,7 +166,7 @@ def test_equal_times_in_different_logs_allow_either_order(fraction, more, keys, 
     Path("desk.log").write_text(f"2030-01-02T03:04:05.{fraction}Z in\n")
     spectrace.extract("rules.toml", ["door.log", "desk.log"], output="log")
     for per in (None, "Guest"):
-        assert validate([], keys=keys, per=per).provisional == verdict
+        assert validate([], keys=NO_ROOMS + keys, per=per).verdict == verdict
 
 
 def test_a_lemma_that_is_false_for_one_step_rejects_its_line():
@@ -192,7 +192,7 @@ def test_a_misspelt_field_is_not_left_to_the_solver():
 def test_a_wrong_guess_does_not_end_in_an_error_about_a_needless_step():
     spec = SPEC + "action Ring(n: 0..999999999)\n    require n > 0\n"
     lines = [*ARRIVALS[:3], LEAVES | {"was": 7}]
-    assert validate(lines, keys='silent = [{ do = "Ring" }]', spec=spec).provisional == "accept"
+    assert validate(lines, keys='silent = [{ do = "Ring" }]', spec=spec).verdict == "accept"
 
 
 def test_an_ignored_message_orders_lines_with_equal_times():
@@ -204,7 +204,7 @@ def test_an_ignored_message_orders_lines_with_equal_times():
     for name, words in {"door.log": ["out", "call"], "desk.log": ["hear", "in"]}.items():
         Path(name).write_text("".join(f"2030-01-02T03:04:05Z {word}\n" for word in words))
     spectrace.extract("rules.toml", ["desk.log", "door.log"], output="log")
-    assert validate([], keys='ignore = ["has(mid)"]').provisional == "reject"
+    assert validate([], keys='ignore = ["has(mid)"]').verdict == "reject"
 
 
 @pytest.mark.verdict

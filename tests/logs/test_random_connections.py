@@ -30,6 +30,7 @@ from .searches import search_thoroughly
 
 pytestmark = pytest.mark.verdict
 SENT = "sent by this step"
+STATE = ["left", "flag", "last"]  # the variables that both kinds of process have
 RUN_NARROWLY = SpecValidation._run_narrowly
 MAX_WALKED_STEPS = 200  # a silent step may be the only one that is left, for ever
 DECLARATIONS = {
@@ -317,7 +318,10 @@ class Case:
         return bool(states)
 
     def write_binding(self, lines):
-        text = ['instance = "drawn"', "[receive]", 'when = "has(got)"']
+        # A proxy logs this step, and knows the state of no process.
+        unshown = [f"comparison Server.{x} = {x} of disconnect P Server" for x in STATE]
+        text = ['instance = "drawn"', f"not_checked = {json.dumps(unshown)}"]
+        text += ["[receive]", 'when = "has(got)"']
         text += ["message = \"{'type': got}\""]
         if self.has_ids:
             text += ['id = "id"', "[send]", 'each = "sent"', 'as = "m"', 'message = "m"']
@@ -337,7 +341,7 @@ class Case:
             steps = "receive?" if is_optional else do
             text += ["[[event]]", f"when = \"do == '{do}'\"", f'do = "{steps}"']
             text += [f'args.{name} = "{field}"' for name, field in args.items()]
-            for name in ["left", "flag", "last"] * self.shows_state:
+            for name in STATE * self.shows_state:
                 text += [f'after."{f"Server.{name}" if is_server else f"P.{name}[me]"}" = "{name}"']
             text += self.bind_more(do) if is_server and not do.startswith("disconnect") else []
         for do in self.silent:
@@ -436,7 +440,7 @@ def compare(seeds, folder, monkeypatch, draw=Case):
         for lines in [*walks, *map(case.spoil, walks * 2)]:
             result = case.validate(lines)
             expected = "accept" if case.allows(lines) else "reject"
-            assert result.provisional == expected, f"seed {seed}\n{case.text}\n{lines}\n{result}"
+            assert result.verdict == expected, f"seed {seed}\n{case.text}\n{lines}\n{result}"
             assert str(result)
             is_missed = expected == "accept" and is_missed_leniently(result.result)
             assert not is_missed, f"seed {seed}\n{case.text}\n{lines}"

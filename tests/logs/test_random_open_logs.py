@@ -12,6 +12,7 @@ import pytest
 from fuzz.focus import draw_focus
 from fuzz.generator import generate
 from fuzz.product import Workspace
+from judgements import ANY_GAP, judgement, verdict_despite
 from tiers import long
 
 import spectrace
@@ -146,19 +147,21 @@ def compare(spec, log, binding, searches, seen):
     parsed = parse_binding("".join(f"{k} = {format_toml(v)}\n" for k, v in binding.items()))
     with listing_all():
         expected = spectrace.validate(spec, log, parsed, strict=True)
-    for search in [racing, *searches] if expected.provisional != "inconclusive" else ():
+    # The lines lack fields and arguments at random, which is a gap at times.
+    verdict = verdict_despite(expected, ANY_GAP)
+    for search in [racing, *searches] if verdict != "inconclusive" else ():
         with search():
             found = spectrace.validate(spec, log, parsed, strict=True)
-        assert found.provisional == expected.provisional, f"{binding}\n{found}\n{expected}"
-        assert found.verdict_exit == expected.verdict_exit, f"{binding}\n{found}\n{expected}"
+        assert verdict_despite(found, ANY_GAP) == verdict, f"{binding}\n{found}\n{expected}"
+        assert judgement(found) == judgement(expected), f"{binding}\n{found}\n{expected}"
         # Of two concurrent lines that contradict each other, either may be named.
         assert binding.get("order") or found.place == expected.place, f"{binding}\n{found}"
         postponing = found.result.search.postponing
-        seen[found.provisional, search.__name__] += 1
-        seen[found.provisional, "refuted" if search is refuting_suspects else "solved"] += (
+        seen[verdict, search.__name__] += 1
+        seen[verdict, "refuted" if search is refuting_suspects else "solved"] += (
             found.result.is_solved
         )
-        seen[found.provisional, "postponed"] += bool(postponing and postponing.postponed)
+        seen[verdict, "postponed"] += bool(postponing and postponing.postponed)
 
 
 @pytest.mark.parametrize(

@@ -155,15 +155,13 @@ def compare(seeds, tmp_path):
         parsed = parse_binding("".join(f"{k} = {format_toml(v)}\n" for k, v in binding.items()))
         log = write(tmp_path / "log", lines)
         places = [f"{log}:{n}" for n in brute.find_wrong_lines(lines)]
-        codes = set()
         for search in (racing, without_solver, solving_first, solving_in_pieces, refuting_suspects):
             with search():
-                found = spectrace.validate(spec, log, parsed, strict=True)
+                found = spectrace.validate(spec, log, parsed)
             case = f"seed {seed}, {search.__name__}: {found}"
-            assert found.provisional == ("reject" if places else "accept"), case
+            assert found.verdict == ("reject" if places else "accept"), case
+            assert found.exit == (14 if places else 0), case
             assert found.place in (places or [None]), case
-            codes.add(found.verdict_exit)
-            assert len(codes) == 1, case
-            seen[found.verdict_exit, found.result.is_solved] += 1
+            seen[found.exit, found.result.is_solved] += 1
     print(seen)
     return seen

@@ -75,6 +75,8 @@ complete = false
 @pytest.fixture
 def run_validate(tmp_path: Path) -> Any:
     def run_validate(lines: list[dict[str, Any]], more: str = "") -> CommandResult:
+        has_votes = any("yes" in line for line in lines)
+        head = "" if has_votes else 'not_checked = ["comparison yes[self] = yes"]\n'
         (tmp_path / "votes.spec").write_text(SPEC)
         (tmp_path / "log.ndjson").write_text("".join(json.dumps(x) + "\n" for x in lines))
         binding = (
@@ -86,7 +88,7 @@ def run_validate(tmp_path: Path) -> Any:
         return validate(
             spectrace.load(str(tmp_path / "votes.spec")),
             [log],
-            parse_binding(binding + more, "binding.toml"),
+            parse_binding(head + binding + more, "binding.toml"),
         )
 
     return run_validate
@@ -115,17 +117,14 @@ def test_receiving_a_discarded_message_changes_nothing(run_validate: Any, ids: s
     lines = [start("a"), got("b", "a", "Ask", "a1", yes), start("a", round=2)]
     late = got("a", "b", "Yes", "y")  # a is in round 2, where answers of round 1 count no more
     assert (
-        run_validate(
-            [*lines, {**late, "round": 2, "yes": 0}, start("a", round=3)], ids
-        ).verdict_exit
-        == 0
+        run_validate([*lines, {**late, "round": 2, "yes": 0}, start("a", round=3)], ids).exit == 0
     )
     answer = run_validate([*lines, {**late, "yes": 1}], ids)
-    assert answer.verdict_exit == 14 and answer.diagnosis.place.endswith(":4")
+    assert answer.exit == 14 and answer.diagnosis.place.endswith(":4")
     assert "discard r < round or not good" in " ".join(answer.diagnosis.reasons) or ids
     # b has not sent it
     nobody = run_validate([*lines[:1], start("a", round=2), got("a", "b", "Yes", "y")], ids)
-    assert nobody.verdict_exit == 14 and "is in flight to this receiver" in " ".join(
+    assert nobody.exit == 14 and "is in flight to this receiver" in " ".join(
         nobody.diagnosis.reasons
     )
 
@@ -134,10 +133,10 @@ def test_receiving_a_discarded_message_changes_nothing(run_validate: Any, ids: s
 def test_one_receiver_discards_a_message_that_another_needs(run_validate: Any, ids: str) -> None:
     lines = [start("a"), start("b"), start("b", round=2)]
     late = got("b", "a", "Ask", "a1")  # a is still in round 1, so the message stays in the network
-    assert run_validate([*lines, {**late, "round": 2}, start("b", round=3)], ids).verdict_exit == 0
-    assert run_validate([*lines, {**late, "round": 1}], ids).verdict_exit == 14
+    assert run_validate([*lines, {**late, "round": 2}, start("b", round=3)], ids).exit == 0
+    assert run_validate([*lines, {**late, "round": 1}], ids).exit == 14
     # b does not discard it, so its round changes
-    assert run_validate([lines[0], {**late, "round": 0}], ids).verdict_exit == 14
+    assert run_validate([lines[0], {**late, "round": 0}], ids).exit == 14
 
 
 def test_a_property_is_named_only_if_a_step_explains_the_line(run_validate: Any) -> None:
@@ -168,10 +167,10 @@ uncertainty = 0.5
 @pytest.mark.parametrize("at", range(1, 7))
 def test_the_postponed_line_is_reported(run_validate: Any, at: int, lazy: str) -> None:
     lines = [{"ev": "start", "node": "ab"[i % 2], "round": i // 2 + 1, "ts": i} for i in range(8)]
-    assert run_validate(lines, ORDER + lazy).verdict_exit == 0
+    assert run_validate(lines, ORDER + lazy).exit == 0
     lines[at] = {**lines[at], "round": 7}
     answer = run_validate(lines, ORDER + lazy)
-    assert answer.verdict_exit == 14 and answer.diagnosis.place.endswith(f":{at + 1}")
+    assert answer.exit == 14 and answer.diagnosis.place.endswith(f":{at + 1}")
     assert answer.lines()[1] == f"REJECT: votes does not allow event {at + 1}"
 
 
@@ -182,9 +181,7 @@ def test_a_rejection_hints_at_deliveries_that_the_binding_lacks(
     binding = BINDING.replace('[receive]\nwhen = "has(msg)"\nfrom = "src"\n', "")
     spec = spectrace.load(str(tmp_path / "votes.spec"))
     result = validate(spec, [str(tmp_path / "log.ndjson")], parse_binding(binding, "binding.toml"))
-    assert result.verdict_exit == 14 and "if the log omits deliveries, add [[silent]]" in str(
-        result
-    )
+    assert result.exit == 14 and "if the log omits deliveries, add [[silent]]" in str(result)
 
 
 ELECTION = """protocol elect

@@ -42,6 +42,7 @@ event = [
 RECEIVE = """receive = { when = "ev not in ['Write', 'File']", message = "_" }
 message.Post = { when = "true", letter = "body" }
 """
+ONE_LETTER = 'not_checked = ["configuration size of Letter"]\n'  # the instance has two
 
 
 @pytest.fixture(autouse=True)
@@ -76,7 +77,7 @@ def test_names_and_arguments_select_a_message(search, name):
     with search():
         for binding in (as_name, as_argument):
             lines = "Write a, Write b, Read b, Read a, File a"
-            assert validate(lines, binding, instance="pair", strict=True).verdict_exit == 0
+            assert validate(lines, binding, instance="pair", strict=True).exit == 0
             result = validate("Write a, Write b, Read b, Read b", binding)
             assert result.place == "log:4" and "b)" in result.diagnosis.reasons[0]
         assert validate("Write a, Write b, Read a a", as_argument + RECEIVE).place is None
@@ -86,12 +87,12 @@ def test_names_and_arguments_select_a_message(search, name):
 
 def test_names_yield_to_what_a_line_says_of_its_message():
     result = validate("Write a, Read b a", BINDING + RECEIVE + 'names.item = "Letter = x"')
-    assert result.provisional == "accept" and "field x" in str(result)
+    assert result.verdict == "accept" and "field x" in str(result)
 
 
 def test_a_silent_handler_takes_any_message():
     binding = BINDING + 'names.item = "Letter = x"\nsilent = [{ do = "on Post" }]'
-    assert validate("Write a, Write b, File b", binding).provisional == "accept"
+    assert validate("Write a, Write b, File b", binding).verdict == "accept"
 
 
 def test_a_quorum_is_doubted_unless_its_instance_is_chosen():
@@ -103,7 +104,7 @@ def test_a_quorum_is_doubted_unless_its_instance_is_chosen():
 
 def test_the_header_does_not_satisfy_a_negation():
     extract({"a.log": ["1 Write a", "2 Read a"]})
-    assert validate("", BINDING + RECEIVE).provisional == "accept"
+    assert validate("", BINDING + RECEIVE + ONE_LETTER).exit == 0
 
 
 TICKETS = """protocol tickets
@@ -153,7 +154,7 @@ request = [{ name = "write", when = "ev == 'put'" }, { name = "read", when = "ev
 reply = [{ when = "ev == 'put'", value = "missing" }, { when = "ev == 'get'", value = "x" }]
 """
     extract({"a.log": ["1 put a", "2 put b"], "b.log": ["1 get a", f"{second} get a"]})
-    assert validate("", binding, spec).provisional == verdict
+    assert validate("", binding, spec).verdict == verdict
 
 
 @pytest.mark.parametrize(
@@ -202,7 +203,7 @@ def test_a_wrong_guess_makes_no_suspect():
     spec = METER.replace("1..1000000", "1..12")
     with without_solver():
         result = validate("Draw," * 14 + "Draw 170", METER_BINDING, spec, progress=shown.append)
-    assert result.provisional == "accept" and not any("suspect" in x for x in shown)
+    assert result.verdict == "accept" and not any("suspect" in x for x in shown)
 
 
 def test_ids_that_cannot_take_a_silent_step_are_not_tried():
@@ -258,8 +259,8 @@ silent = [{ do = "Grant", run = 3 }]
 
 def test_a_refused_message_must_fit_the_arguments_too():
     spec = MAIL.replace("seen += {item}", "require item in seen")
-    binding = BINDING.replace("on Post", "on Post(item = x)?") + RECEIVE
-    assert validate("Write a, Read a a", binding, spec).provisional == "accept"
+    binding = BINDING.replace("on Post", "on Post(item = x)?") + RECEIVE + ONE_LETTER
+    assert validate("Write a, Read a a", binding, spec).verdict == "accept"
     assert validate("Write a, Read b a", binding, spec).place == "log:2"
 
 
@@ -307,7 +308,7 @@ HOLDS = ", ".join(f"Hold g{n}" for n in range(14))
 def test_many_silent_steps_before_one_line_leave_time_for_the_solver():
     step = LogSearch._after_silent_step
     with patch.object(LogSearch, "_after_silent_step", autospec=True, side_effect=step) as steps:
-        assert validate(HOLDS + ", Pay g0", LAPSING, SEATS).provisional == "accept"
+        assert validate(HOLDS + ", Pay g0", LAPSING, SEATS).verdict == "accept"
     assert steps.call_count < 10_000  # the subsets of twelve seats take 24,576
 
 

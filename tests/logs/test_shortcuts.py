@@ -85,7 +85,7 @@ def validate(spec, binding, lines):
     Path("s.spec").write_text(spec)
     Path("b.toml").write_text(binding)
     Path("log").write_text("".join(json.dumps(line) + "\n" for line in lines))
-    return spectrace.validate("s.spec", "log", "b.toml").provisional
+    return spectrace.validate("s.spec", "log", "b.toml").verdict
 
 
 def event(node, name, **fields):
@@ -112,7 +112,8 @@ def test_no_order_steps_from_a_violating_initial_state(level, verdict):
 @pytest.mark.parametrize(("first", "verdict"), [("start", "accept"), ("size", "reject")])
 def test_no_silent_step_repairs_a_violating_initial_state(first, verdict):
     lines = [event("a", first, ts=1, level=1, size=2), event("a", "look", ts=9)]
-    assert validate(TANK, TANK_RULES + '[[silent]]\ndo = "Fill"', lines) == verdict
+    rules = f'not_checked = ["comparison level = level"]\n{TANK_RULES}[[silent]]\ndo = "Fill"'
+    assert validate(TANK, rules, lines) == verdict
 
 
 @pytest.mark.parametrize(
@@ -129,7 +130,8 @@ def test_the_last_steps_send_several_copies(last, got, verdict):
 @pytest.mark.parametrize(("last", "verdict"), [("Send", "accept"), ("Boot", "reject")])
 def test_an_id_of_a_last_step_is_sent_again_after_the_restart(network, last, verdict):
     lines = [event("b", "get", id=1), event("a", "boot"), event("a", "send", sent=[1])]
-    assert validate(PINGS.format(network=network), PINGS_RULES.format(last=last), lines) == verdict
+    rules = PINGS_RULES.format(last=last) + 'not_checked = ["comparison got[self] = got"]'
+    assert validate(PINGS.format(network=network), rules, lines) == verdict
 
 
 def test_an_independent_event_waits_for_a_valid_initial_state():

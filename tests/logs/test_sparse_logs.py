@@ -5,6 +5,7 @@ from pathlib import Path
 from random import Random
 
 import pytest
+from judgements import judgement
 
 import spectrace
 
@@ -56,8 +57,9 @@ def validate(spec, lines, head=NAMED, guard="1 < 2", **plans):
     return spectrace.validate(spec, "log")
 
 
-def list_gaps(result):
-    assert result.provisional == "accept"
+def list_gaps(result, *gaps):
+    """The entries that fail `--strict`. Only those with the titles `gaps` may rule out the pass."""
+    assert judgement(result) == (("inconclusive", 20, *gaps) if gaps else ("accept", 0))
     return {entry.subject: entry for entry in result.not_checked if not entry.is_excused}
 
 
@@ -141,7 +143,10 @@ def test_silent_identities_are_listed_if_a_step_depends_on_all(spec, guard, depe
     for names in ("ab", "abcd"):
         lines = [*({"ev": "e", "g": g} for g in names), {"ev": "c"}]
         result = validate(spec, lines, guard=guard, e="Enter", c="Close")
-        assert ("size of Guest" in list_gaps(result)) == (is_quorum or (depends and names == "ab"))
+        # A known weakness: a quorum in TLA+ is only a remark, even if the log lacks names.
+        is_gap = depends and names == "ab" and "Cardinality" not in guard
+        entries = list_gaps(result, *["configuration size of Guest"] * is_gap)
+        assert ("size of Guest" in entries) == (is_quorum or (depends and names == "ab"))
     if is_quorum:
         head = NAMED.replace('"g" }', '"g", also = [] }')
         assert not list_gaps(validate(spec, lines, head, guard, e="Enter", c="Close"))
@@ -180,7 +185,8 @@ def test_a_log_without_arguments_gets_a_verdict(spec, guests, entries):
 def test_the_name_of_a_field_decides_nothing(field):
     head = f'sizes.Guest = ["a"]\nnames.g = "Guest = {field}"\nafter."paid[g]" = "paid"'
     lines = [{"ev": "c", field: guest, "paid": 0} for guest in ("a", None)]
-    assert "is null" in list_gaps(validate("club.spec", lines, head, c="Close"))["paid[g]"].reason
+    result = validate("club.spec", lines, head, c="Close")
+    assert "is null" in list_gaps(result, "comparison paid[g]")["paid[g]"].reason
 
 
 def test_a_span_without_events_has_an_empty_list():
@@ -190,7 +196,8 @@ def test_a_span_without_events_has_an_empty_list():
     assert "events" not in list_gaps(validate("club.spec", lines, head, s="Close"))
     spans[0]["events"] = [{"name": "again", "droppedAttributesCount": 1}]
     result = validate("club.spec", lines, head, s="Close{len(events)}")
-    assert result.audit.steps == 1 and "attributes that a limit has dropped" in list_gaps(result)
+    dropped = "attributes that a limit has dropped"
+    assert result.audit.steps == 1 and dropped in list_gaps(result, f"event {dropped}")
 
 
 @BOTH
@@ -208,7 +215,8 @@ def test_a_number_from_the_log_is_listed_unless_it_is_only_a_bound(spec, guard, 
         guard = guard.replace("not in", r"\notin").replace(" in ", r" \in ")
     head = NAMED + 'sizes.most = { max = "fee" }'
     result = validate(spec, [{"ev": "t", "g": "a", "fee": 2}], head, guard, t="Tip(fee = fee)")
-    assert ("size of most" in list_gaps(result)) == depends
+    entries = list_gaps(result, *["configuration size of most"] * depends)
+    assert ("size of most" in entries) == depends
 
 
 @pytest.mark.slow
@@ -225,7 +233,8 @@ def test_a_number_from_the_log_is_listed_unless_it_is_only_a_bound(spec, guard, 
 def test_one_item_of_a_list_excuses_no_other(spec, plan, is_listed):
     lines = [{"ev": "t", "g": "a", "fees": [n, 1 - n], "paid": 2 - n} for n in (1, 0)]
     result = validate(spec, lines, NAMED + 'after."paid[g]" = "paid"', t=plan)
-    assert ("Tip.fee" in list_gaps(result)) == is_listed
+    is_gap = "fees[i]" in plan  # a third round has no item
+    assert ("Tip.fee" in list_gaps(result, *["comparison fees[i]"] * is_gap)) == is_listed
 
 
 @BOTH

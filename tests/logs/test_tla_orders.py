@@ -180,6 +180,10 @@ class Case:
     def validate(self):
         binding = "order = { shuffled = true }\n"
         if self.guarded:
+            compared = {"x": "x[i]", "y": "y[i]", "q": "q[i]", "s": "s", "c": "c"}
+            absent = compared.keys() - {field for line in self.lines for field in line}
+            unmade = [f"comparison {compared[field]} = {field}" for field in sorted(absent)]
+            binding += f"not_checked = {json.dumps(unmade)}\n"
             binding += 'names = { i = "node" }\n'
             binding += 'after = { "x[i]" = "x", "y[i]" = "y", "q[i]" = "q", s = "s", c = "c" }\n'
             for name in "ABC":
@@ -201,16 +205,16 @@ def compare(seeds, monkeypatch):
                 continue
             expected = "accept" if case.is_behaviour() else "reject"
             result = case.validate()
-            assert result.provisional == expected, seed
+            assert result.verdict == expected, seed
             seen[expected, result.result.thorough] += 1
             with monkeypatch.context() as patch:
                 patch.setattr(Validation, "_search_deferred", lambda *_: None)
                 if result.result.thorough and seen.total() % 2:
-                    assert case.validate().provisional == expected, seed
+                    assert case.validate().verdict == expected, seed
                 elif result.result.thorough:
                     patch.setattr(TlaSearch, "make_footprints", make_no_footprints)
                     patch.setattr(TlaSearch, "_note_refusal", lambda *_: None)
-                    assert case.validate().provisional == expected, seed
+                    assert case.validate().verdict == expected, seed
     return seen
 
 

@@ -90,6 +90,11 @@ def validate(lines, binding="", spec="Shop.tla", **options):
     return spectrace.validate(spec, "log", "b.toml", **options)
 
 
+def declare_absent(*comparisons):
+    """The line of a binding for comparisons whose fields the log lacks."""
+    return f"not_checked = {json.dumps([f'comparison {x}' for x in comparisons])}\n"
+
+
 def list_sales(count):
     return [
         {"ev": "Sell", "node": t, "sold": n, "line": [], "vc": {t: n}}
@@ -103,7 +108,7 @@ def test_independent_events_are_tried_in_one_order(count, last, why):
     lines = list_sales(count)[: 5 * count - 4]
     lines[-1]["sold"] = last
     result = validate(lines, "states = 10\norder = { by = 'clock' }\n[[silent]]\ndo = 'Tick'")
-    assert (result.provisional, result.place) == ("reject", f"log:{len(lines)}")
+    assert (result.verdict, result.place) == ("reject", f"log:{len(lines)}")
     assert result.diagnosis.about == why
 
 
@@ -112,20 +117,20 @@ def test_nodes_that_share_nothing_need_no_second_search(monkeypatch):
     lines[6]["sold"] = 7
     monkeypatch.setattr(LogSearch, "defer_events", lambda *_: pytest.fail("a second search"))
     result = validate(lines, "order = { by = 'clock' }")
-    assert (result.provisional, result.place) == ("reject", "log:7")
+    assert (result.verdict, result.place) == ("reject", "log:7")
 
 
 @BOTH
 def test_an_unread_variable_does_not_multiply_the_candidates(spec, rules):
     binding = f"states = 3\n{rules}[[silent]]\ndo = 'Tick'\nrun = 3"
     result = validate([OPEN, CLOSE] * 5 + [OPEN, OPEN], binding, spec)
-    assert (result.provisional, result.place) == ("reject", "log:12")
+    assert (result.verdict, result.place) == ("reject", "log:12")
 
 
 def test_a_variable_that_only_a_late_line_reads_is_kept():
     lines = [OPEN, CLOSE, OPEN | {"clock": 3}]
-    assert validate(lines, "[[silent]]\ndo = 'Tick'").provisional == "accept"
-    assert validate(lines[::2], "[[silent]]\ndo = 'Tick'").provisional == "reject"
+    assert validate(lines, "[[silent]]\ndo = 'Tick'").verdict == "accept"
+    assert validate(lines[::2], "[[silent]]\ndo = 'Tick'").verdict == "reject"
 
 
 def test_a_line_of_progress_names_the_cause(capsys, monkeypatch):
@@ -140,8 +145,9 @@ def test_a_line_of_progress_names_the_cause(capsys, monkeypatch):
 
 @BOTH
 def test_a_step_is_left_out_only_where_it_is_not_enabled(spec, rules):
-    assert validate([CLOSE, OPEN, CLOSE, CLOSE, OPEN], rules, spec).provisional == "accept"
-    assert validate([OPEN, CLOSE | {"open": ["a"]}], rules, spec).provisional == "reject"
+    rules = declare_absent("open = open", "sold[t] = sold") + rules
+    assert validate([CLOSE, OPEN, CLOSE, CLOSE, OPEN], rules, spec).verdict == "accept"
+    assert validate([OPEN, CLOSE | {"open": ["a"]}], rules, spec).verdict == "reject"
 
 
 def test_a_step_that_violates_a_property_is_still_enabled():
@@ -150,11 +156,11 @@ def test_a_step_that_violates_a_property_is_still_enabled():
 
 def test_a_step_that_next_lacks_is_listed():
     refund = {"ev": "Refund", "node": "a", "n": 1, "sold": 0}
-    result = validate([SELL, refund], RULES)
-    assert result.provisional == "accept"
+    result = validate([SELL, refund], declare_absent("open = open") + RULES)
+    assert result.verdict == "accept"
     assert "action Refund" in [entry.title for entry in result.not_checked]
     assert "action Refund" not in [entry.title for entry in validate([SELL], RULES).not_checked]
-    assert validate([SELL, SELL, refund], RULES).provisional == "reject"
+    assert validate([SELL, SELL, refund], RULES).verdict == "reject"
     assert validate([refund | {"sold": -1}], RULES).diagnosis.property == "Stock"
     with pytest.raises(UsageError, match="`n` of Refund needs a value"):
         validate([{"ev": "Refund", "node": "a"}], RULES)
@@ -167,8 +173,8 @@ def test_a_line_may_name_a_definition_of_the_binding():
     Shut(t) == t \\in open /\\ \\E k \\in 0..3 : clock' = k /\\ open' = {}
                /\\ UNCHANGED <<sold, line, last>>'''"""
     shut = {"ev": "Shut", "node": "a", "k": 2, "clock": 2}
-    assert validate([OPEN, shut, OPEN], binding).provisional == "accept"
-    assert validate([OPEN, shut | {"k": 1}], binding).provisional == "reject"
+    assert validate([OPEN, shut, OPEN], binding).verdict == "accept"
+    assert validate([OPEN, shut | {"k": 1}], binding).verdict == "reject"
     assert "`t \\in open` is false" in "".join(validate([shut], binding).diagnosis.reasons)
 
 
@@ -184,10 +190,9 @@ def test_a_line_may_name_a_definition_of_the_binding():
     ],
 )
 def test_the_notations_of_a_set(spec, rules, lines, right, wrong):
+    rules = declare_absent("sold[t] = sold") + rules
     for value, verdict in [(right, "accept"), (wrong, "reject")]:
-        assert (
-            validate([*lines[:-1], lines[-1] | {"open": value}], rules, spec).provisional == verdict
-        )
+        assert validate([*lines[:-1], lines[-1] | {"open": value}], rules, spec).verdict == verdict
 
 
 def test_a_named_range_has_its_own_notations():
@@ -199,18 +204,18 @@ def test_a_named_range_has_its_own_notations():
     values = { Level = { high = "3", 1 = "0" } }
     event = [{ do = "Turn(to = to)" }]"""
     lines = [{"to": 1, "level": 0, "turns": 1}, {"to": 3, "level": "high"}]
-    assert validate(lines, binding, "dial.spec").provisional == "accept"
-    assert validate([{"to": 2, "level": "high"}], binding, "dial.spec").provisional == "reject"
+    assert validate(lines, binding, "dial.spec").verdict == "accept"
+    assert validate([{"to": 2, "level": "high"}], binding, "dial.spec").verdict == "reject"
 
 
 def test_values_in_tla_syntax():
-    assert validate([JOIN | {"line": '<<("who" :> "x")>>'}]).provisional == "accept"
-    assert validate([JOIN | {"line": '{[who |-> "x"]}'}]).provisional == "reject"
+    assert validate([JOIN | {"line": '<<("who" :> "x")>>'}]).verdict == "accept"
+    assert validate([JOIN | {"line": '{[who |-> "x"]}'}]).verdict == "reject"
     join = {"ev": "Join", "line": "<<2>>", "busy": "TRUE"}
-    assert validate([join], SPEC_RULES, "shop.spec").provisional == "accept"
-    assert validate([join | {"busy": "FALSE"}], SPEC_RULES, "shop.spec").provisional == "reject"
+    assert validate([join], SPEC_RULES, "shop.spec").verdict == "accept"
+    assert validate([join | {"busy": "FALSE"}], SPEC_RULES, "shop.spec").verdict == "reject"
     line = JOIN | {"who": '[name |-> "x"]', "line": [{"who": "x"}]}
-    assert validate([line], "fields = { who = 'tla(who).name' }").provisional == "accept"
+    assert validate([line], "fields = { who = 'tla(who).name' }").verdict == "accept"
     with pytest.raises(UsageError, match="no value in TLA"):
         validate([line | {"who": "[name"}], "fields = { who = 'tla(who).name' }")
 
@@ -219,7 +224,7 @@ def test_values_in_tla_syntax():
 def test_text_before_the_json_is_a_field(prefix):
     lines = [f'{prefix} {{"ev": "{name}"}}' for name in ("Open", "Close", "Close")]
     binding = "fields = { node = \"split(prefix, ' ')[-1]\" }"
-    assert validate(lines[:2], binding).provisional == "accept"
+    assert validate(lines[:2], binding).verdict == "accept"
     assert validate(lines, binding).place == "log:3"
     assert "field prefix" in [entry.title for entry in validate(lines[:1]).not_checked]
 
@@ -236,8 +241,8 @@ def test_a_broken_line_is_no_prefix(line):
 def test_lines_are_sorted_by_their_clocks(start):
     lines = [x | {"vc": {x["node"]: x["sold"] - 1 + start}} for x in list_sales(3)]
     Random(start).shuffle(lines)
-    assert validate(lines, "order = { shuffled = true }").provisional == "accept"
-    assert validate([*lines, lines[0]], "order = { shuffled = true }").provisional == "reject"
+    assert validate(lines, "order = { shuffled = true }").verdict == "accept"
+    assert validate([*lines, lines[0]], "order = { shuffled = true }").verdict == "reject"
     bare = [SELL | {"vc": {"a": start + n}} for n in (2, 1)]
     assert "shuffled = true" in "".join(validate(bare).diagnosis.reasons)
 

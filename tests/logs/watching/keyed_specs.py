@@ -50,6 +50,7 @@ do = "Pay"
 when = "event == 'Expire'"
 do = "Expire"
 """
+NO_STATUS = 'not_checked = ["comparison status[o] = status"]\n'  # for logs without that field
 # The orders spec again, as a table: state and step → next state.
 ORDER_STEPS = {
     ("fresh", "Hold"): "held",

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from judgements import judgement
 
 import spectrace
 from spectrace.cli import run
@@ -18,7 +19,7 @@ from spectrace.core.spec.typed.values import Id
 from spectrace.logs.events.binding import parse_binding
 from spectrace.logs.spec.keys.dependence import SharedStateError
 
-from .keyed_specs import DRAWN_ACTIONS, ORDERS_BINDING, draw_spec, load
+from .keyed_specs import DRAWN_ACTIONS, NO_STATUS, ORDERS_BINDING, draw_spec, load
 
 SEEDS = int(os.environ.get("SPECTRACE_KEYED_SPECS", "100")) // 5
 Line = dict[str, Any]
@@ -87,7 +88,7 @@ def damage(lines: list[Line], r: random.Random) -> None:
 def compare(model: spectrace.Model, log: Path, binding: str, sort: str) -> Any:
     whole = spectrace.validate(model, log, parse_binding(binding))
     per_key = spectrace.validate(model, log, parse_binding(binding), per=sort)
-    assert (per_key.provisional, per_key.place) == (whole.provisional, whole.place), log.read_text()
+    assert (judgement(per_key), per_key.place) == (judgement(whole), whole.place), log.read_text()
     return per_key
 
 
@@ -157,7 +158,7 @@ def test_messages_with_ids(tmp_path: Path, jobs: spectrace.Model) -> None:
         lines = job_lines(jobs, r)
         damage(lines, r)
         log = write_log(tmp_path / "log.ndjson", lines)
-        verdicts.add(compare(jobs, log, JOBS_BINDING, "Job").provisional)
+        verdicts.add(compare(jobs, log, JOBS_BINDING, "Job").verdict)
     assert verdicts == {"accept", "reject"}
 
 
@@ -168,12 +169,12 @@ def order_lines(*steps: str) -> list[Line]:
 def test_orders_that_nodes_allow_are_searched_for_all_keys(
     tmp_path: Path, orders: spectrace.Model
 ) -> None:
-    binding = ORDERS_BINDING + '[order]\nby = "time"\nuncertainty = 10\n'
+    binding = NO_STATUS + ORDERS_BINDING + '[order]\nby = "time"\nuncertainty = 10\n'
 
     def verdict(nodes: str) -> str:
         lines = order_lines("Pay a", "Pay b", "Hold b", "Hold a")
         timed = [{**line, "node": node, "ts": 1} for line, node in zip(lines, nodes, strict=True)]
-        return compare(orders, write_log(tmp_path / "log", timed), binding, "Order").provisional
+        return compare(orders, write_log(tmp_path / "log", timed), binding, "Order").verdict
 
     assert verdict("xxyy") == "accept"
     assert verdict("xyxy") == "reject"  # each key has an order, but the two form a cycle
@@ -239,5 +240,5 @@ def test_a_limit_is_no_rejection(tmp_path: Path, jobs: spectrace.Model) -> None:
     verdicts = set()
     for worker in ("Worker1", "Worker2"):
         log = write_log(tmp_path / "log", [{"job": "a"}, {"job": "a", "w": worker}])
-        verdicts.add(spectrace.validate(jobs, log, parse_binding(text), per="Job").provisional)
-    assert verdicts == {"accept", "inconclusive"}
+        verdicts.add(judgement(spectrace.validate(jobs, log, parse_binding(text), per="Job")))
+    assert verdicts == {("accept", 0), ("inconclusive", 20)}

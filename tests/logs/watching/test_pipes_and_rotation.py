@@ -22,7 +22,7 @@ from spectrace.logs.events.binding import parse_binding
 from spectrace.logs.files import following, tail
 from spectrace.logs.files.following import FollowedLog
 
-from .keyed_specs import ORDERS_BINDING
+from .keyed_specs import NO_STATUS, ORDERS_BINDING
 
 BINDING = parse_binding(ORDERS_BINDING)
 LISTED = parse_binding(ORDERS_BINDING.replace('{ from = "order_id" }', '["a", "b"]'))
@@ -58,7 +58,7 @@ def test_a_rejection_does_not_wait_for_the_end_of_a_pipe(
 ) -> None:
     pipe.write(text_of("Hold a", "Hold b", "Pay a", "Expire a").encode())
     result = spectrace.validate(orders, "-", binding, time_limit=60, **options)
-    assert (result.verdict_exit, result.place) == (14, "<stdin>:4")
+    assert (result.exit, result.place) == (14, "<stdin>:4")
 
 
 @pytest.mark.parametrize("per", [None, "Order"])
@@ -70,8 +70,9 @@ def test_the_end_of_a_pipe_is_the_end_of_the_log(
     text = text_of("Hold a", "Hold é", "Pay é", "Hold c").replace("\n", "\r\n").strip()
     pipe.write(text.encode(encoding))
     pipe.close()
-    result = spectrace.validate(orders, "-", BINDING, per=per, follow=True)
-    assert (result.verdict_exit, result.data()["explained"]) == (0, 4)
+    binding = parse_binding(NO_STATUS + ORDERS_BINDING)
+    result = spectrace.validate(orders, "-", binding, per=per, follow=True)
+    assert (result.exit, result.data()["explained"]) == (0, 4)
 
 
 def test_a_rejection_is_reported_although_new_keys_keep_coming(
@@ -133,7 +134,7 @@ def test_a_writer_that_keeps_the_old_file_for_a_while(
         lambda: append(log, text_of("Pay b")),
     )
     result = spectrace.validate(orders, log, BINDING, per="Order", follow=True)
-    assert (result.verdict_exit, result.data()["explained"]) == (130, 3)
+    assert (result.exit, result.data()["explained"]) == (130, 3)
 
 
 @pytest.mark.parametrize("zeros", [0, 500])
@@ -144,7 +145,7 @@ def test_a_truncation_without_a_copy_is_a_warning(
     log.write_text(text_of("Hold a", "Hold b"))
     while_idle(monkeypatch, lambda: log.write_text("\0" * zeros + text_of("Pay a")))
     result = spectrace.validate(orders, log, BINDING, per="Order", follow=True)
-    assert (result.verdict_exit, result.data()["explained"]) == (130, 3)
+    assert (result.exit, result.data()["explained"]) == (130, 3)
     assert "lines may be missing" in str(result)
 
 

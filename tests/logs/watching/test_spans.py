@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
+from judgements import judgement
 from opentelemetry.sdk.trace import SpanLimits, TracerProvider
 from opentelemetry.trace import StatusCode
 
@@ -24,7 +25,7 @@ from spectrace.logs.events.binding import parse_binding
 from spectrace.logs.files.lines import Log
 from spectrace.logs.watching import spans as span_adapter
 
-from .keyed_specs import ORDER_STEPS, ORDERS, load
+from .keyed_specs import NO_STATUS, ORDER_STEPS, ORDERS, load
 
 # Orders that can go round, so that keys have many spans.
 STEPS = {**ORDER_STEPS, ("paid", "Reset"): "fresh", ("refunded", "Reset"): "fresh"}
@@ -269,10 +270,10 @@ def test_events_with_a_key_that_are_no_steps_are_counted(model: spectrace.Model)
     watcher.logging("order.id").handle(logging.makeLogRecord({"msg": "order.held", **A}))
     assert watcher.seen.data()["ignored"] == {"order.paid": 1, "order.held": 2}
     assert watcher.verdict == "inconclusive" and watcher.seen.ignored.total() == 3
-    assert watcher.seen.provisional == "accept"
+    assert judgement(watcher.seen) == ("inconclusive", 20, "event order.paid", "event order.held")
     assert "not checked: events order.paid, order.held" in str(watcher.seen)
     processor(None, "info", "order.hold order.id=a")
-    assert watcher.seen.provisional == "inconclusive"
+    assert judgement(watcher.seen) == ("inconclusive", 20)  # no declaration would make it pass
 
 
 # OTLP JSON
@@ -314,10 +315,10 @@ def request(spans: list[Drawn]) -> dict[str, Any]:
 def test_spans_in_files(
     model: spectrace.Model, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, seed: int
 ) -> None:
-    binding = parse_binding(BINDING)
     for n in range(15):
         r = random.Random(1000 * seed + n)
         spans = draw_spans(r)
+        binding = parse_binding(NO_STATUS * all(x.status is None for x in spans) + BINDING)
         r.shuffle(spans)
         expected = "accept" if has_an_order(spans) else "reject"
         text = "".join(
@@ -328,9 +329,9 @@ def test_spans_in_files(
         files[1].write_bytes(gzip.compress(json.dumps(request(spans[1::2])).encode()))
         monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(text.encode())))
         verdicts = [
-            spectrace.validate(model, files, binding).provisional,
-            spectrace.validate(model, files, binding, per="Order").provisional,
-            spectrace.validate(model, "-", binding, per="Order", follow=True).provisional,
+            spectrace.validate(model, files, binding).verdict,
+            spectrace.validate(model, files, binding, per="Order").verdict,
+            spectrace.validate(model, "-", binding, per="Order", follow=True).verdict,
         ]
         assert verdicts == [expected] * 3, spans
 
