@@ -136,7 +136,7 @@ def test_only_the_folders_of_a_server_are_read(monkeypatch):
 def test_a_case_with_a_gap_is_unknown_and_says_how_to_accept_it(cli):
     write({"Bit.tla": BIT, "Bit.cfg": "INIT Init NEXT Draw"})
     result = spectrace.test("Bit.tla")
-    assert (result.provisional, result.cases[0].status, result.exit) == ("unknown", "unknown", 20)
+    assert (result.verdict, result.cases[0].status, result.exit) == ("unknown", "unknown", 20)
     assert result.lines()[-2].startswith("exit code 20, unless you declare")
     write({"BitZero.cfg": "INIT Init NEXT Next INVARIANT Zero"})
     failed = cli("test", "Bit.tla")

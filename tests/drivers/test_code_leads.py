@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from called import REPO
+from judgements import judgement
 from mirror_code import Mirror
 from raft_code import BUGS, Peers
 
@@ -290,7 +291,8 @@ def test_a_late_timer_fires_once_after_its_guard_has_become_false(lead):
         Relay.Make(self)
 
     members = {"Make": make, "observe": lambda self: {"got": self.got, "is_open": not self.got}}
-    assert lead(members, text=text).provisional == "accept"
+    # The invariant reads `made`, which this driver does not show.
+    assert judgement(lead(members, text=text)) == ("inconclusive", 20, "property Behind")
     assert lead({**members, "late_timers": ["Make"]}, text=text).exit == 14
 
 

@@ -1,6 +1,7 @@
 """Code that follows a wrong spec has its bug, so a false safety property is the verdict."""
 
 import pytest
+from judgements import judgement
 from written import write
 
 import spectrace
@@ -126,4 +127,5 @@ def test_a_claim_about_the_start_is_not_evaluated_later(tmp_path):
     (tmp_path / "Wheel.cfg").write_text("INIT Init NEXT Next PROPERTY Starts")
     driver = type("Wheel", (Wheel,), {}, spec=tmp_path / "Wheel.tla")
     result = spectrace.drive(driver, saved=False, steps=10)
-    assert (result.provisional, result.violation) == ("accept", None)
+    assert judgement(result) == ("inconclusive", 20, "property Starts")
+    assert result.violation is None

@@ -7,6 +7,7 @@ from collections import defaultdict
 import pytest
 from every_walk import play_all
 from fuzz.tcp_protocols import TcpProtocol
+from judgements import verdict_despite
 from reference_code import Reference
 from tiers import chunks
 
@@ -131,7 +132,9 @@ def test_the_spec_leads_through_random_specs(chunk, tmp_path):
             wrong = spectrace.drive(make_driver(reference, bug), seed=seed, **FAST)
             assert wrong.verdict == "reject", (seed, bug, str(wrong))
         led = type("Led", (Driver,), {"perform": lambda *_: None, "checks_itself": True}, spec=path)
-        assert spectrace.drive(led, code_leads=True, **FAST).provisional == "accept"
+        # It shows no variable, so a property may be left out.
+        blind = spectrace.drive(led, code_leads=True, **FAST)
+        assert verdict_despite(blind, "property *") == "accept", (seed, str(blind))
     assert checked >= 2
 
 

@@ -9,6 +9,7 @@ import pytest
 from fuzz.focus import draw_focus
 from fuzz.generator import generate
 from fuzz.product import Workspace
+from judgements import verdict_despite
 from oracle import graph, verdicts
 from oracle.refinement import Refinement
 from reference_code import BACKGROUND_FAULTS, Reference, freeze, make_blind_driver, make_driver
@@ -104,7 +105,8 @@ def check_silent_faults(rng, reference, transitions):
 
     hurried = spectrace.drive(make_driver(reference, True), time_limit=1e-9, depth=2, **FAST)
     is_little = 2 * hurried.transitions_taken < len(transitions)
-    assert hurried.provisional == ("inconclusive" if is_little else "accept"), hurried
+    verdict = verdict_despite(hurried, "property *")  # the limit also ends their evaluation
+    assert verdict == ("inconclusive" if is_little else "accept"), hurried
 
 
 def is_unsafe(path):
@@ -135,12 +137,13 @@ def check_instance(path, instance, rng):
     changing = {n for _, before, _, after in transitions for n in before if before[n] != after[n]}
     expected = "violated" if is_unsafe(path) else "accept"
     allowed = {expected, "accept"}  # a run that leaves transitions out may miss the violation
-    assert right.verdict != "reject" and right.provisional in allowed, right
+    # A random spec may have a property that no driver can check.
+    assert verdict_despite(right, "property *") in allowed, right
     assert right.transitions == len(transitions)
     labels = Counter((freeze(t[1]), reference.label(t[2], t[1])) for t in transitions)
     is_determined = max(labels.values()) == 1 and instance.bound is None
     if is_determined and not any("not tried" in warning for warning in right.warnings):
-        assert right.provisional == expected, right
+        assert verdict_despite(right, "property *") == expected, right
         assert right.exhaustive and right.transitions_taken == len(transitions), right
         assert set(right.compared) - set(right.unchanged) == changing & set(reference.visible)
         assert right.compared_steps == right.steps
@@ -148,7 +151,7 @@ def check_instance(path, instance, rng):
         check_silent_faults(rng, reference, transitions)
 
     guided = spectrace.drive(make_driver(reference, True), saved=False, steps=30, max_transitions=0)
-    assert guided.provisional in allowed and "guided" in guided.phases, guided
+    assert verdict_despite(guided, "property *") in allowed and "guided" in guided.phases, guided
 
     unfair = [a.name for a in instance.actions if a.kind == "action" and not a.fair]
     free = drive(False, outputs=rng.sample(unfair, min(len(unfair), rng.randrange(3))))

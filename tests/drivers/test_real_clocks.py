@@ -16,6 +16,7 @@ from types import ModuleType, SimpleNamespace
 from unittest.mock import MagicMock
 
 import pytest
+from judgements import judgement
 from servers import run_postgresql
 
 import spectrace
@@ -455,7 +456,7 @@ def test_a_subprocess_casts_no_doubt_on_a_pass(drive):
         os.system("exit 0")
 
     result = drive(call, steps=2)
-    assert result.provisional == "accept" and not result.gaps
+    assert judgement(result) == ("accept", 0)
 
 
 def test_a_date_that_is_slightly_ahead_may_explain_a_failure(drive, server):
@@ -541,7 +542,9 @@ def test_fixed_clocks_disagree_with_a_file_that_has_just_changed(drive, use, rea
 
     result = drive(call, is_fixed=True)
     assert ["the time of a file" in x.reason for x in result.gaps] == [True] * is_listed
-    assert result.provisional == "accept"
+    assert judgement(result) == (
+        ("inconclusive", 20, "clock server") if is_listed else ("accept", 0)
+    )
 
 
 @pytest.mark.parametrize("work", ["statement", "subprocess", "date"])

@@ -6,6 +6,7 @@ from copy import deepcopy
 from types import SimpleNamespace
 
 import pytest
+from judgements import verdict_despite
 
 import spectrace
 from spectrace.drivers.leading.guards import Guards
@@ -119,7 +120,9 @@ def compare(spec, seed, seen):
         rows = [x.row for nodes, shown in seen if "row" in shown for x in nodes]
         is_listed = any("`row` leaves its type" in x.reason for x in result.not_checked)
         assert is_listed == any(len(row) > 4 or 4 in row for row in rows), seed
-    return result.violation or result.provisional
+    # The property has a gap if what it reads was hidden, or has left its type.
+    gaps = [f"property {name}"] * (hiding_chance > 0 or may_overflow)
+    return result.violation or verdict_despite(result, *gaps)
 
 
 @pytest.mark.slow

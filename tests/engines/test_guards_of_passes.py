@@ -67,7 +67,7 @@ def test_no_search_of_endless_closing_passes_if_it_gives_up(cause, short_searche
         return replace(conclusions[-1], result=copy(conclusions[-1].result))
 
     monkeypatch.setattr(endless_closing, "run_search", record)
-    assert check(KNOCKS + SHUTS + OPENS + STATED, audit=False).verdict_exit == 0
+    assert check(KNOCKS + SHUTS + OPENS + STATED, audit=False).exit == 0
     assert len(conclusions) == 5  # plain, renumbered, confined, blocked, forgetting
     for number in range(1, len(conclusions)):
         replies = [replace(x, result=copy(x.result)) for x in conclusions]

@@ -12,6 +12,7 @@ from unittest.mock import Mock
 import pytest
 from agreement import instance_of
 from hypothesis import HealthCheck, Phase, given, reject, seed, settings
+from judgements import passes_despite
 from models import specs
 from tiers import long
 
@@ -49,7 +50,7 @@ def compare(text: str) -> None:
     elif whole.verdict is Verdict.HOLDS or (
         whole.verdict is Verdict.VIOLATED and whole.trace is None
     ):
-        assert result.verdict_exit == 0, text
+        assert passes_despite(result, "property *"), text
         assert all(whole.fired[name] for name, n in result.result.fired.items() if n), text
         assert all(
             result.result.witnesses[name] >= n

@@ -6,6 +6,7 @@ from collections import Counter
 import pytest
 from fuzz.cases import Case
 from fuzz.diagrams import compare_diagrams
+from judgements import passes_despite
 from oracle.declarations import SHIPPED, read_spec
 from tiers import chunks
 
@@ -144,9 +145,12 @@ def test_shipped_instances_have_their_declared_counts():
             declared = {x[1]: x[2] for x in items if x[0] == "expectation"}
             states = int(declared.get("states", [0])[0])
             holds = declared.get("expect", ["holds"])[0] == "holds"
-            if holds and 0 < states <= 1000 and not spectrace.bind(path, name).view:
+            if holds and 0 < states <= 1000 and not (bound := spectrace.bind(path, name)).view:
                 result = check(path, instance=name, audit=False)
-                assert (result.verdict_exit, result.distinct_states) == (0, states), (path, name)
+                # This engine checks neither nested formulas nor refinement.
+                left = [*(x for x in bound.temporal if x.kind == "nested"), *bound.refinements]
+                assert passes_despite(result, *(f"property {x.name}" for x in left)), (path, name)
+                assert result.distinct_states == states, (path, name)
                 compared += 1
     assert compared > 10
 

@@ -24,6 +24,7 @@ from functools import cache
 from pathlib import Path
 
 import pytest
+from judgements import ANY_GAP, passes_despite
 from shipped import load
 from tiers import long
 from tlc import TIMEOUT_SECONDS, jar, printed, skip_if_out_of_resources
@@ -132,7 +133,7 @@ def agree(result: Result, tlc: Tlc) -> None:
     # `reachable` is not exported
     no_witness = result.verdict == Verdict.VIOLATED and result.trace is None
     is_idle = result.message == IDLE_DEADLOCK  # in TLC, old messages can still be received
-    if result.verdict_exit == 0 or no_witness or is_idle:
+    if passes_despite(result, ANY_GAP) or no_witness or is_idle:
         assert tlc.holds
         assert (tlc.distinct, tlc.depth) == (result.distinct_states, result.depth)
         return

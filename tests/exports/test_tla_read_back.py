@@ -12,6 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from judgements import ANY_GAP, passes_despite
 from shipped import load
 from tiers import long
 
@@ -73,8 +74,8 @@ def test_the_exported_instance_has_the_same_states(spec: str, name: str, tmp_pat
         assert read.distinct_states == sum(ours.levels[: depth + 1])
     elif ours.stopped_by == "bound":  # we give no verdict on liveness there
         assert read.distinct_states == ours.distinct_states
-    elif ours.verdict_exit == 0:
-        assert read.verdict_exit == 0, str(read)
+    elif passes_despite(ours, ANY_GAP):
+        assert passes_despite(read, ANY_GAP), str(read)
         assert (read.distinct_states, read.depth) == (ours.distinct_states, ours.depth)
     else:
         assert read.trace is not None and ours.trace is not None, str(read)

@@ -144,8 +144,10 @@ def _crash(error: Exception) -> Finding:
 
 def outcome_of(result: object, text: str = "") -> Outcome:
     # The modes differ in their gaps, so what each has found is compared.
-    found = "holds" if getattr(result, "is_withheld", False) else result.verdict
-    outcome = Outcome(str(getattr(result, "provisional", found)), text, result=result)
+    found = result.verdict
+    if found == "unknown" and getattr(result, "gaps", None):  # earlier releases have none
+        found = "nothing_found" if isinstance(result, spectrace.Simulation) else "holds"
+    outcome = Outcome(str(found), text, result=result)
     trace = getattr(result, "trace", None)
     if trace is not None and trace.loop is None:
         outcome.length = len(trace)

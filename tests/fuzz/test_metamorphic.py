@@ -4,6 +4,7 @@ from pathlib import Path
 from random import Random
 
 import pytest
+from judgements import ANY_GAP, passes_despite
 from tiers import chunks
 
 import spectrace
@@ -52,7 +53,7 @@ def test_break_one_thing(language: str, command: str, chunk: int, tmp_path: Path
         if command == "scenario" and subject.startswith("Jump"):
             continue  # the tour does not take it
         result = call(run, ring, tmp_path / str(seed))
-        if result is None or result.verdict_exit:
+        if result is None or not passes_despite(result, ANY_GAP):
             continue
         is_for_check = command == "simulate" and f"only `check` covers {subject}" in str(result)
         is_gap = subject in list_unintended(result) and result.exit == 20
@@ -67,7 +68,7 @@ def call(run, ring: Ring, folder: Path):
     except spectrace.AssumptionFails:
         return None
     cases = getattr(result, "cases", ())
-    assert result.verdict_exit not in (2, 70, 71, 150, 151, 255), str(result)
+    assert result.exit not in (2, 70, 71, 150, 151, 255), str(result)
     assert not any(case.diagnostics for case in cases), str(result)
     return result
 

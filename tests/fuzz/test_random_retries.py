@@ -5,6 +5,7 @@ from collections import Counter
 from contextlib import suppress
 
 import pytest
+from judgements import ANY_GAP, passes_despite
 from oracle import verdicts
 from oracle.graph import TooLarge
 from tiers import split_seeds
@@ -157,7 +158,7 @@ def test_both_implementations_reach_the_same_number_of_states(seeds):
     compared = 0
     for seed in seeds:
         result = check(text := write_design(seed, has_liveness=False), seed)
-        if result.verdict_exit == 0 and result.distinct_states < MAX_STATES:
+        if passes_despite(result, ANY_GAP) and result.distinct_states < MAX_STATES:
             instance = with_unlimited_capacities(spectrace.bind(text))
             assert result.distinct_states == len(list_renumbered_states(instance))
             compared += 1

@@ -6,6 +6,7 @@ from functools import cache
 from random import Random
 
 import pytest
+from judgements import judgement
 from tiers import long
 
 import spectrace
@@ -31,8 +32,9 @@ def check(tmp_path):
     return check
 
 
-def list_gaps(result):
-    assert result.provisional == "accept"
+def list_gaps(result, *gaps):
+    """The subjects that fail `--strict`. Only the titles `gaps` may rule out the pass."""
+    assert judgement(result) == (("inconclusive", 20, *gaps) if gaps else ("accept", 0))
     return [entry.subject for entry in result.not_checked if not entry.is_excused]
 
 
@@ -137,8 +139,7 @@ def test_updates_before_a_failed_final_read_are_listed(outcome, check):
         failed = f"{start}; invoke {read} nil; {outcome} {read} nil"
         assert list_gaps(check(failed)) == ["unobserved"]
         assert list_gaps(check(f"{failed}; invoke {read} nil; ok {read} {rest}")) == []
-    assert list_gaps(result := check(queue, "total_queue")) == ["unobserved"]
-    assert (result.verdict, result.exit) == ("inconclusive", 20)
+    assert list_gaps(check(queue, "total_queue"), "event unobserved") == ["unobserved"]
 
 
 def test_a_number_that_comes_back_as_text_is_listed(check):
@@ -218,4 +219,5 @@ def test_a_missing_item_is_lost_unless_a_timeout_excuses_it(queue, tmp_path):
 )
 def test_an_item_that_a_complete_drain_lacks_is_a_gap(end, verdict, check):
     result = check(f"{PUTS}invoke dequeue nil; ok dequeue 3; {end}")
-    assert (result.verdict, list_gaps(result)) == (verdict, ["unobserved"])
+    gaps = ["event unobserved"] * (verdict == "inconclusive")
+    assert (result.verdict, list_gaps(result, *gaps)) == (verdict, ["unobserved"])

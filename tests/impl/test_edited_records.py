@@ -4,6 +4,7 @@ import json
 
 import pytest
 from connected_runs import read_lines
+from judgements import judgement
 from written import write
 
 import spectrace
@@ -89,12 +90,16 @@ def test_a_lost_end_is_a_gap_only_if_recorded_steps_are_missing(
 
 
 @pytest.mark.parametrize(
-    ("version", "start", "verdict"),
-    [(0, 1000, "accept"), (6, 1000, "reject"), (0, 0, "reject")],
+    ("version", "start", "expected"),
+    [
+        (0, 1000, ("inconclusive", 20, "event missing lines")),
+        (6, 1000, ("reject", 14)),
+        (0, 0, ("reject", 14)),
+    ],
     ids=["format 0", "a later format", "a simulation"],
 )
 def test_only_a_real_node_of_format_0_may_restart_with_an_unrecorded_step(
-    tmp_path, version, start, verdict
+    tmp_path, version, start, expected
 ):
     spec, lines = record(
         tmp_path,
@@ -104,9 +109,9 @@ def test_only_a_real_node_of_format_0_may_restart_with_an_unrecorded_step(
     lines = [x | {"at": x["at"] + start} for x in lines if not start or x["event"] != "crash"]
     lines = [x | {"n": n} for n, x in enumerate(lines, 1)]
     lines[0] = {key: x for key, x in lines[0].items() if key != "lines"} | {"format": version}
-    assert spectrace.validate(spec, rewrite(tmp_path, lines)).provisional == "accept"
+    assert spectrace.validate(spec, rewrite(tmp_path, lines)).verdict == "accept"
     next(x for x in lines if x["event"] == "restart")["state"] = {"count": 1}
-    assert spectrace.validate(spec, rewrite(tmp_path, lines)).provisional == verdict
+    assert judgement(spectrace.validate(spec, rewrite(tmp_path, lines))) == expected
 
 
 NESTED = """param top: int = 1

@@ -3,6 +3,7 @@
 import random
 
 import pytest
+from judgements import judgement
 from tiers import chunks
 
 import spectrace
@@ -174,7 +175,7 @@ def test_a_flaw_beyond_a_bound_is_no_pass_and_no_verdict(tmp_path):
 )
 def test_no_doubt_beyond_a_bound_is_dropped(flaw, tmp_path):
     result = spectrace.run(write_desk(tmp_path, **flaw))
-    assert (result.provisional, result.verdict) == ("nothing_found", "unknown")
+    assert judgement(result) == ("unknown", 20, "states beyond visits")
     assert [x.subject for x in result.not_checked if not x.is_excused] == ["beyond visits"]
 
 

@@ -10,6 +10,7 @@ import shutil
 from pathlib import Path
 
 import pytest
+from judgements import judgement
 from tiers import chunks
 
 import spectrace
@@ -261,7 +262,8 @@ def test_a_torn_line_before_a_restart_is_a_gap(network, tmp_path):
     for rest in (lines[last][:40] + b"\n", b"\n", bytes(200)):
         file.write_bytes(b"".join([*lines[:last], rest, *lines[last + 1 :]]))
         result = spectrace.validate(spec, sorted(data.glob("*.ndjson")))
-        assert result.provisional == "accept", str(result)
+        gaps = "property Allowed", "property Behind", "event missing lines"
+        assert judgement(result) == ("inconclusive", 20, *gaps), str(result)
         assert f"lost after {file}:{last}" in list_reasons(result)["missing lines"]
 
 

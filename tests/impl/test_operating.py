@@ -7,6 +7,7 @@ import time
 from pathlib import Path
 
 import pytest
+from judgements import judgement
 
 import spectrace
 from spectrace_impl.runtime.membership import read_credentials, write_certificate
@@ -67,8 +68,10 @@ def test_a_clock_that_is_behind_after_a_restart(spec, folder, monkeypatch):
     monkeypatch.setattr(time, "time", lambda: now() - 3600)
     assert call(folder, "read", "a") == 1
     (folder / "merged").write_bytes(b"".join(merge_records([folder / "Primary.ndjson"])))
+    # These are the lines of one node only.
+    gaps = "property Behind", "property Linearizable", "event missing lines"
     for name in ("Primary.ndjson", "merged"):
-        assert spectrace.validate(spec, folder / name).provisional == "accept"
+        assert judgement(spectrace.validate(spec, folder / name)) == ("inconclusive", 20, *gaps)
 
 
 def test_the_history_needs_the_records_of_all_nodes(spec, folder):

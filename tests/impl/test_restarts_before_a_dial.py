@@ -84,6 +84,6 @@ def test_a_node_closes_a_connection_once():
 
 def test_a_server_learns_of_a_close_and_the_record_says_so(tmp_path):
     spec, record = write_spec(tmp_path, LEAVES), tmp_path / "run.ndjson"
-    assert spectrace.run(spec, explore=0, duration=2, record=record).provisional == "nothing_found"
+    assert spectrace.run(spec, explore=0, duration=2, record=record).verdict == "nothing_found"
     assert [line["node"] for line in read_lines(record) if "peer" in line] == ["Host"]
-    assert spectrace.validate(spec, record).provisional == "accept"
+    assert spectrace.validate(spec, record).verdict == "accept"

@@ -12,6 +12,7 @@ from fuzz.expressions import Style
 from fuzz.focus import FEATURES
 from fuzz.product import Workspace
 from fuzz.protocols import Protocol
+from judgements import ANY_GAP, passes_despite, verdict_despite
 
 import spectrace
 from spectrace.cli import run as run_command
@@ -196,10 +197,10 @@ def check_round_trip(spec, record, monkeypatch, **options):
             return {n: shapes[n].to_plain(x.get(None, Map(x))) for n, x in cells.items()}
 
     Nodes.choices = [name for ready in steps for name, _ in ready.choices]
-    is_clean = run.provisional == "nothing_found"
+    is_clean = passes_despite(run, ANY_GAP)
     assert run.verdict != "diverged", run
     validated = spectrace.validate(spec, record)
-    assert validated.provisional == ("accept" if is_clean else "reject"), validated
+    assert verdict_despite(validated, ANY_GAP) == ("accept" if is_clean else "reject"), validated
     if is_clean:
         result = spectrace.drive(Nodes, replay=record, saved=False)
         assert result.reproduced and result.verdict != "reject" and not steps, result

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import pytest
+from judgements import judgement
 
 import spectrace
 from spectrace.proofs import api, trial_sizes
@@ -98,7 +99,9 @@ reachable High: exists n: Node. [false, true][level[n]]
 invariant Same: forall n: Node. level[n] == level[n]
 instance i: Node = 2
 """
-    assert spectrace.prove(text, unbounded=True, jobs=1).provisional == "holds"
+    # The invariant is proved, but not that the witness is free of evaluation errors.
+    result = spectrace.prove(text, unbounded=True, jobs=1)
+    assert judgement(result) == ("unknown", 20, "property High")
 
 
 def test_reachability_by_no_pairs_is_refused_like_any_other():

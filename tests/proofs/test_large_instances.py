@@ -81,7 +81,7 @@ def test_a_bounded_check_claims_only_what_it_has_searched(bound, extra, expected
 def test_induction_uses_the_sizes_and_lists_deadlocks():
     claim = "invariant Few: forall a, b, c: Truck. load[a] <= 4000000 and (a == b or b == c or a == c)\n"
     result = spectrace.prove(load(DEPOT + claim), jobs=1, unbounded=False)
-    assert result.provisional == "holds" and not result.data()["unbounded"]
+    assert result.verdict == "holds" and not result.data()["unbounded"]
     assert "deadlock" in [entry.subject for entry in result.not_checked]
     for sizes in ({"room": 4000001}, {"Truck": 3}):
         assert (
@@ -188,7 +188,7 @@ def test_a_missing_lemma_is_shown_and_found(short_search):
     assert 700000 < price <= 900000
     assert "--find-lemmas" in str(result)
     result = spectrace.prove(load(QUOTES), jobs=1, find_lemmas=True, unbounded=False)
-    assert result.provisional == "holds" and result.lemma_search.lemmas
+    assert result.verdict == "holds" and result.lemma_search.lemmas
     assert not result.data()["unbounded"]
 
 
@@ -215,7 +215,7 @@ def test_the_number_of_terms_decides_whether_deadlock_is_checked(monkeypatch, te
     monkeypatch.setattr(api, "count_terms", lambda _: terms + 1)
     model = load(DEPOT + "invariant Fits: forall t: Truck. load[t] <= room\n")
     result = spectrace.prove(model, sizes={"room": 3}, jobs=1, audit=False, unbounded=False)
-    assert (result.provisional, result.data()["deadlock_checked"]) == ("holds", is_checked)
+    assert (result.verdict, result.data()["deadlock_checked"]) == ("holds", is_checked)
 
 
 ALARM = """protocol alarm

@@ -7,6 +7,7 @@ from random import Random
 from typing import Any
 
 import pytest
+from judgements import judgement
 from tiers import chunks
 
 import spectrace
@@ -163,7 +164,7 @@ def test_a_proof_names_scenarios_and_what_reads_a_hidden_ghost(mode, network):
     result = spectrace.prove(
         spectrace.load(text), jobs=1, audit=False, **{"unbounded": False} | mode
     )
-    assert (result.provisional, result.verdict) == ("holds", "unknown")
+    assert judgement(result) == ("unknown", 20, "property Wrong")
     assert {"Wrong", "Early"} <= list_named(result)
     assert "not checked: property Wrong" in str(result)
 

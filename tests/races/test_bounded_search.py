@@ -10,6 +10,7 @@ from collections import deque
 from typing import NamedTuple
 
 import pytest
+from judgements import verdict_despite
 from tiers import split_seeds
 
 import spectrace
@@ -167,7 +168,7 @@ def compare_with_brute_force(seed, folder):
         assert result.failure_switches >= (fewest or 0), seed
         if not any(line.operation == "acquire" for call in calls for line in call):
             assert result.failure_switches == (fewest or 0), seed
-    return result.provisional
+    return verdict_despite(result, "order schedules")  # the first search may have too few
 
 
 @pytest.mark.slow

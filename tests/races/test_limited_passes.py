@@ -10,6 +10,7 @@ from functools import partial
 from unittest.mock import Mock
 
 import pytest
+from judgements import judgement
 
 import spectrace
 from spectrace.drivers.runner import Stopwatch
@@ -21,6 +22,7 @@ from spectrace.races.specless import orders
 from spectrace.testing import DriverError
 
 pytestmark = pytest.mark.verdict
+FEW = "order schedules"  # the gap of a search that ends before all schedules with one preemption
 race = partial(spectrace.race, saved=False, shrink=False)
 
 
@@ -43,8 +45,10 @@ class Counter:
         return self.count
 
 
-def list_subjects(result):
-    assert result.provisional == "accept", str(result)
+def list_subjects(result, *gaps):
+    assert judgement(result) == (("inconclusive", 20, *gaps) if gaps else ("accept", 0)), str(
+        result
+    )
     return {entry.subject for entry in result.not_checked}
 
 
@@ -105,7 +109,7 @@ def test_a_pass_without_a_complete_bound_is_listed():
             counter.add()
 
     result = race(Counter, add_often, Counter.add, observe=Counter.read, schedules=2)
-    assert "schedules" in list_subjects(result)
+    assert "schedules" in list_subjects(result, FEW)
 
 
 @pytest.mark.slow
@@ -115,7 +119,7 @@ def test_a_plain_call_beside_an_async_one_is_listed():
         counter.count += 1
 
     result = race(Counter, add_later, add_later, Counter.add, observe=Counter.read, schedules=5)
-    assert "plain_calls" in list_subjects(result)
+    assert "plain_calls" in list_subjects(result, FEW)
 
 
 @pytest.mark.slow
@@ -125,7 +129,7 @@ def test_a_timer_that_outlasts_the_patience_is_listed():
         threading.Timer(60, counter.add).start()
 
     result = race(Counter, add_much_later, Counter.add, observe=Counter.read, schedules=5)
-    assert "delayed_work" in list_subjects(result)
+    assert "delayed_work" in list_subjects(result, FEW)
 
 
 @pytest.mark.slow
@@ -159,7 +163,7 @@ def test_a_time_limit_before_most_schedules_is_inconclusive(monkeypatch):
 def test_switches_only_at_the_locks_of_libraries_are_listed(monkeypatch):
     monkeypatch.setattr(runner, "list_sites", lambda _: {SwitchSite(Kind.LOCK, "flask", True)})
     options = {"observe": Counter.read, "switch_in": [__name__], "schedules": 5}
-    assert "own_code" in list_subjects(race(Counter, Counter.add, Counter.add, **options))
+    assert "own_code" in list_subjects(race(Counter, Counter.add, Counter.add, **options), FEW)
 
 
 @pytest.mark.slow
@@ -171,7 +175,7 @@ def test_a_sleep_that_the_clock_of_a_database_misses_is_listed():
         counter.add()
 
     result = race(Counter, ask_and_sleep, Counter.add, observe=Counter.read, schedules=5)
-    assert "server" in list_subjects(result)
+    assert "server" in list_subjects(result, "clock server", FEW)
 
 
 def test_a_write_conflicts_with_the_earlier_read_of_another_thread():
@@ -213,7 +217,7 @@ def test_sqlites_clock_is_listed_unless_it_is_only_stored(statement, is_listed, 
         counter.add()
 
     result = race(Counter, write_and_sleep, Counter.add, observe=Counter.read, schedules=1)
-    assert ("server" in list_subjects(result)) == is_listed
+    assert ("server" in list_subjects(result, *["clock server"] * is_listed, FEW)) == is_listed
 
 
 @pytest.mark.parametrize("reads_back", [False, True])
@@ -234,4 +238,4 @@ def test_a_stamp_is_listed_if_the_code_may_compare_it_with_a_date(
 
     result = race(Counter, take_lease, Counter.read, observe=Counter.read, schedules=1)
     is_listed = sleeps_first and reads_back and read_date is not bool
-    assert ("server" in list_subjects(result)) == is_listed
+    assert ("server" in list_subjects(result, *["clock server"] * is_listed, FEW)) == is_listed

@@ -7,6 +7,7 @@ from contextlib import closing
 from datetime import datetime
 
 import pytest
+from judgements import judgement
 from test_limited_passes import Counter, list_subjects, race
 from written import write
 
@@ -99,7 +100,7 @@ def test_the_first_run_of_a_race_is_repeated_likewise():
         execute(EXPIRY)
         return is_server_behind()
 
-    assert race(list, call, len, schedules=1).provisional == "accept"
+    assert judgement(race(list, call, len, schedules=1)) == ("inconclusive", 20, "order schedules")
 
 
 @pytest.mark.parametrize("is_outside", [False, True])

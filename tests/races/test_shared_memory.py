@@ -21,6 +21,7 @@ from pathlib import Path
 from types import CodeType
 
 import pytest
+from judgements import judgement, verdict_despite
 
 import spectrace
 from spectrace.races.memory import operands, sites, tracer
@@ -73,8 +74,9 @@ class Box:
         return self.count
 
 
-def list_subjects(result):
-    assert result.provisional == "accept", result
+def list_subjects(result, is_short=False):
+    """is_short: the search may end before it has tried all schedules with one preemption."""
+    assert verdict_despite(result, *["order schedules"] * is_short) == "accept", result
     return [entry.subject for entry in result.not_checked]
 
 
@@ -97,7 +99,7 @@ def test_the_bound_is_stated():
     def run(schedules):
         return race(Box, add_often, add_often, observe=Box.read, schedules=schedules)
 
-    assert list_subjects(run(4)) == ["schedules"]
+    assert list_subjects(short := run(4), is_short=True) == ["schedules"] and short.exit == 20
     result = run(9)  # each call can be preempted between any two of its five steps
     assert "all 5 schedules with up to one preemption, and 25% of those with two" in str(result)
     assert (result.exit, result.preemption_bound, result.exhaustive) == (0, 1, False)
@@ -255,7 +257,8 @@ def test_calls_that_do_not_repeat_have_no_bound():
         code.popitem()[1](box)
 
     result = race(Box, vary, Box.add, invariant=bool, schedules=40, switch_in=[__name__])
-    assert "schedules" in list_subjects(result) and "the calls vary" in " ".join(result.warnings)
+    assert judgement(result) == ("inconclusive", 20, "order schedules")
+    assert "the calls vary" in " ".join(result.warnings)
 
 
 # what counts as an access
@@ -417,7 +420,7 @@ async def add_by_task(box):
 @pytest.mark.parametrize("call", [add_by_timer, add_by_task])
 def test_delayed_work_runs_or_is_listed(call):
     run = functools.partial(race, Box, call, call, invariant=lambda x: x.count != 1, shrink=False)
-    assert "delayed_work" in list_subjects(run(schedules=10))
+    assert "delayed_work" in list_subjects(run(schedules=10), is_short=True)
     assert run(patience=5).verdict == "reject"
 
 
@@ -445,8 +448,8 @@ async def start_task(box):
 def test_a_periodic_worker_of_setup_runs_or_is_listed(start):
     call = Box.read if start is start_thread else add_in_two_steps
     run = functools.partial(race, lambda: start(Box()), call, call, invariant=bool, schedules=10)
-    assert "delayed_work" in list_subjects(run())
-    assert "delayed_work" not in list_subjects(run(patience=5))
+    assert "delayed_work" in list_subjects(run(), is_short=True)
+    assert "delayed_work" not in list_subjects(run(patience=5), is_short=True)
 
 
 @dataclass

@@ -9,6 +9,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 from fuzz.thresholds import FORKED_AUDIT, THREADS, lowered
+from judgements import judgement
 from random_tla import RandomTla
 
 import spectrace
@@ -76,7 +77,10 @@ def counter(step: int = 0) -> str:
 )
 def test_verdicts(tmp_path, engine, fairness, claim, holds):
     result = check(tmp_path, LOCK, fairness, claim, LOCK_CONSTANTS, engine=engine)
-    assert result.verdict_exit == (0 if holds else 13)
+    if claim == "<>(holder = 7)":  # it holds only since no behaviour is fair
+        assert judgement(result) == ("unknown", 20, "property Claim")
+    else:
+        assert judgement(result) == (("holds", 0) if holds else ("violated", 13))
 
 
 @pytest.mark.parametrize("engine", ENGINES)

@@ -99,7 +99,7 @@ def test_induction_decides_many_instances_at_once(tmp_path, monkeypatch, body):
     ],
 )  # fmt: skip
 def test_verdicts(tmp_path, claim, fairness, exit_code):
-    assert check(tmp_path, claim, DROP, fairness).verdict_exit == exit_code
+    assert check(tmp_path, claim, DROP, fairness).exit == exit_code
 
 
 def test_the_instances_of_the_first_states_are_not_taken_for_all(tmp_path, monkeypatch):

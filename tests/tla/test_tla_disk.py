@@ -15,6 +15,7 @@ from unittest import mock
 import numpy as np
 import pytest
 from fuzz.thresholds import COMPRESSED, THREADS, lowered
+from judgements import judgement
 from random_tla import RandomTla
 from tiers import chunks
 from tla_text import evaluator_for, module_text
@@ -306,7 +307,8 @@ def test_the_audit_reads_from_disk(tmp_path: Path, monkeypatch: pytest.MonkeyPat
     monkeypatch.setattr(run, "TlaExploration", Cramped)
     monkeypatch.setattr(Cramped, "heap_bytes", 1 << 20)
     result = spectrace.check(module, disk=tmp_path / "disk", profile=True)
-    assert result.verdict_exit == 0 and result.audit.rechecked and not result.audit.stopped_by
+    assert judgement(result) == ("unknown", 20, "states SYMMETRY")  # the model is not symmetric
+    assert result.audit.rechecked and not result.audit.stopped_by
     assert "action Send" in str(result) and "by variable" not in str(result)
     assert not (tmp_path / "disk").exists()
 

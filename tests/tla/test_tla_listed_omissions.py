@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from judgements import judgement
 from tla_text import module_text
 
 import spectrace
@@ -23,11 +24,11 @@ Shown == x
 BARE = "INIT Init NEXT Next "
 
 
-def list_reasons(folder: Path, config: str, **options: Any) -> str:
+def list_reasons(folder: Path, config: str, *gaps: str, **options: Any) -> str:
     (folder / "Test.tla").write_text(module_text(DIAL))
     (folder / "Test.cfg").write_text(f"CONSTANT Unread = 1 {config}")
     result = spectrace.check(folder / "Test.tla", engine="python", **options)
-    assert result.verdict_exit == 0
+    assert judgement(result) == (("unknown", 20, *gaps) if gaps else ("holds", 0))
     return "\n".join(entry.reason for entry in result.not_checked)
 
 
@@ -36,7 +37,9 @@ def test_a_subscript_without_all_variables(tmp_path: Path) -> None:
 
 
 def test_a_property_without_a_temporal_operator(tmp_path: Path) -> None:
-    assert "in the initial states only" in list_reasons(tmp_path, BARE + "PROPERTY Zero")
+    assert "in the initial states only" in list_reasons(
+        tmp_path, BARE + "PROPERTY Zero", "property Zero"
+    )
 
 
 def test_a_class_that_would_override_the_module(tmp_path: Path) -> None:

@@ -4,6 +4,7 @@ import asyncio
 from functools import partial
 
 import pytest
+from judgements import verdict_despite
 
 import spectrace
 from spectrace.races.clients import redis_async
@@ -11,6 +12,7 @@ from spectrace.testing import DriverError
 
 pytestmark = pytest.mark.slow
 race = partial(spectrace.race, saved=False, schedules=25, shrink=False)
+FEW = "order schedules"  # the gap of a search that ends before all schedules with one preemption
 LOCK = "select pg_advisory_xact_lock(1)"
 
 
@@ -39,13 +41,13 @@ def race_in_redis(url, first, keeps_connection=False):
 def test_redis_decides_what_becomes_of_an_unread_reply(redis_url, command, keeps_connection):
     send = lambda client: client.execute_command(*command.split())  # noqa: E731
     result = race_in_redis(redis_url, send, keeps_connection)
-    assert result.provisional == ("reject" if keeps_connection else "accept"), result
+    assert result.verdict == ("reject" if keeps_connection else "accept"), result
     assert not keeps_connection or command in [entry.text for entry in result.lanes]
 
 
 def test_a_blocked_command_of_redis_may_be_cancelled(redis_url):
     result = race_in_redis(redis_url, lambda client: client.blpop("empty", 0.5))
-    assert result.provisional == "accept", result
+    assert verdict_despite(result, FEW) == "accept", result
 
 
 def test_a_cancelled_subscriber_does_not_disturb_its_listener(redis_url):
@@ -59,7 +61,8 @@ def test_a_cancelled_subscriber_does_not_disturb_its_listener(redis_url):
     ping, listen = (lambda x: x.ping()), (lambda x: x.get_message(timeout=0.01))
     options = {"invariant": bool, "teardown": lambda channel: channel.aclose()}
     options["schedules"] = 100  # the first twenty or so only try the cancellations
-    assert race(subscribe, ping, listen, cancel=[ping], **options).provisional == "accept"
+    result = race(subscribe, ping, listen, cancel=[ping], **options)
+    assert verdict_despite(result, FEW) == "accept", result
 
 
 def test_an_error_of_an_adapter_is_not_blamed_on_the_code(redis_url, monkeypatch):
@@ -109,4 +112,4 @@ def test_a_call_is_cancelled_in_any_statement(postgresql, library, statement):
             await connection.close()
 
     result = race(connect, hold, wait, cancel=[wait], invariant=bool, teardown=close)
-    assert result.provisional == "accept" and cancelled, result
+    assert verdict_despite(result, FEW) == "accept" and cancelled, result

@@ -6,6 +6,7 @@ from functools import partial
 from types import SimpleNamespace
 
 import pytest
+from judgements import judgement, verdict_despite
 
 import spectrace
 
@@ -138,7 +139,7 @@ def test_a_slow_server_fires_no_timeout(postgresql):
         connection.terminate()
 
     result = race(connect, rest, rest, invariant=lambda _: True, schedules=2)
-    assert result.provisional == "accept" and set(answers) == {1}
+    assert judgement(result) == ("inconclusive", 20, "order schedules") and set(answers) == {1}
 
 
 def test_a_handled_timeout_and_a_lazy_connection_pass_strictly(postgresql):
@@ -217,7 +218,7 @@ def test_a_subscriber_waits_in_virtual_time(redis_url):
     publish = lambda made: made[0].publish("alarms", "fire")  # noqa: E731
     options = {"invariant": bool, "teardown": close, "patience": 1000, "schedules": 60}
     result = race(subscribe, listen, publish, **options)
-    assert result.provisional == "accept", str(result)
+    assert verdict_despite(result, "order schedules") == "accept", str(result)
     assert {(True, 0), (False, 900)} <= heard
 
 

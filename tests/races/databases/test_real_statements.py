@@ -14,6 +14,7 @@ from itertools import product
 from unittest import mock
 
 import pytest
+from judgements import judgement, verdict_despite
 from tiers import chunks
 
 import spectrace
@@ -136,7 +137,7 @@ def test_what_postgresql_shows_is_found_or_listed(connect, postgresql, chunk):
         if any(STATEMENTS[text] for text in pair):
             assert result.verdict == "reject" and 2 in seen, (library, pair, str(result))
         else:
-            assert result.provisional == "accept" and list_steps(result), (
+            assert result.verdict == "accept" and list_steps(result), (
                 library,
                 pair,
                 str(result),
@@ -147,9 +148,9 @@ def test_what_postgresql_shows_is_found_or_listed(connect, postgresql, chunk):
 def test_reads_and_statements_outside_transactions_still_pass(connect, postgresql):
     read = "SELECT count(*), max(length('claim(); x')) FROM claims"
     result, _ = race_statements(connect, postgresql, "psycopg", [read, "SET lock_timeout = 0"])
-    assert result.provisional == "accept" and not list_steps(result), result
+    assert result.verdict == "accept" and not list_steps(result), result
     result, _ = race_statements(connect, postgresql, "psycopg", [read, "VACUUM claims"])
-    assert result.provisional == "accept" and list_steps(result) == {"statements"}, result
+    assert result.verdict == "accept" and list_steps(result) == {"statements"}, result
 
 
 @pytest.mark.slow
@@ -522,11 +523,12 @@ def test_what_redis_shows_of_a_pipeline_is_found(redis_url, seed, is_async):
             seen.add(log := admin.get("log"))
             return log == real
 
-        for transaction, verdict in (True, "accept"), (False, "reject"):
+        few = "inconclusive", 20, "order schedules"  # ten are too few for a pass
+        for transaction, expected in (True, few), (False, ("reject", 14)):
             calls = (make_call(commands, transaction) for commands in (first, second))
             options = OPTIONS | {"schedules": 10 if transaction else 400}
             result = spectrace.race(lambda: admin.delete("log"), *calls, observe=observe, **options)
-            assert result.provisional == verdict and not list_steps(result), result
+            assert judgement(result) == expected and not list_steps(result), result
         assert real in seen
 
 
@@ -555,7 +557,7 @@ def test_a_cancelled_pipeline_is_still_carried_out(redis_url):
         with pytest.raises(spectrace.Error, match="no calls have overlapped in") as few:
             race(schedules=5)
     assert few.value.hint == "raise `schedules`"
-    assert result.provisional == "accept", result
+    assert verdict_despite(result, "order schedules") == "accept", result
 
 
 @pytest.mark.slow
