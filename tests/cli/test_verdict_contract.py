@@ -62,23 +62,24 @@ FILES = {
     "whole.py": DRIVER.format(observed=["lit", "used"]),
     "partial.py": DRIVER.format(observed=["lit"]),
 }
-COMMANDS = [
-    "check {}.spec",
-    "check Lamp.tla --config {}.cfg",
-    "simulate {}.spec --seed 1",
-    "test {}.spec",
-    "scenario Lamp.tla Toggle --config {}.cfg",
-    "weaken {}.spec",
-    "weaken Lamp.tla --config {}.cfg",
-    "tlc -config {}.cfg Lamp.tla",
-    "prove {}.spec --instance-only",
-    "validate whole.spec {}.ndjson",
-    "validate Lamp.tla {}.ndjson --config whole.cfg",
-    "linearizable {}_history.ndjson",
-    "drive {}.py",
-    "run {}_run.spec --simulate --duration 1s",
-    "sweep {}_sweep.toml --jobs 1",
-]
+# With the verdict and the exit code of the partial input: 20 for a gap, and 0 for a remark.
+COMMANDS = {
+    "check {}.spec": ("unknown", 20),
+    "check Lamp.tla --config {}.cfg": ("holds", 0),
+    "simulate {}.spec --seed 1": ("unknown", 20),
+    "test {}.spec": ("unknown", 20),
+    "scenario Lamp.tla Toggle --config {}.cfg": ("possible", 0),
+    "weaken {}.spec": ("done", 20),
+    "weaken Lamp.tla --config {}.cfg": ("done", 0),
+    "tlc -config {}.cfg Lamp.tla": ("holds", 0),
+    "prove {}.spec --instance-only": ("unknown", 20),
+    "validate whole.spec {}.ndjson": ("accept", 0),
+    "validate Lamp.tla {}.ndjson --config whole.cfg": ("accept", 0),
+    "linearizable {}_history.ndjson": ("accept", 0),
+    "drive {}.py": ("accept", 0),
+    "run {}_run.spec --simulate --duration 1s": ("nothing_found", 0),
+    "sweep {}_sweep.toml --jobs 1": ("unknown", 20),
+}
 BLOCKING = ("gap", "remark")  # with --strict
 KEYS = {"kind", "subject", "reason", "remedy", "place", "intended", "gap", "weight", "cause"}
 
@@ -100,10 +101,10 @@ def test_the_account(
 
     lenient = cli(name, "--json", *partial)
     entries = lenient.json["not_checked"]
-    has_gap = any(entry["gap"] for entry in entries)
-    assert lenient.code == 20 * has_gap and any(entry["weight"] in BLOCKING for entry in entries)
-    verdict = lenient.json["verdict"]
-    assert verdict == "done" or has_gap == (verdict in ("unknown", "inconclusive"))
+    verdict, code = COMMANDS[command]
+    assert (lenient.json["verdict"], lenient.code) == (verdict, code)
+    assert any(entry["gap"] for entry in entries) == (code == 20)
+    assert any(entry["weight"] in BLOCKING for entry in entries)
     assert all(entry.keys() == KEYS and Unchecked(entry["kind"]) for entry in entries)
     text = cli(name, "--strict", *partial)
     assert text.code == 20 and "not checked" in text.out and "exit code 20" in text.out, text.out

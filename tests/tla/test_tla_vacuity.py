@@ -50,10 +50,9 @@ def check(tmp_path, monkeypatch):
     return check
 
 
-def list_entries(result):
+def list_entries(result, verdict="holds"):
     """Their subjects; those that are intended in parentheses."""
-    is_unfair = any("no behaviour" in entry.reason for entry in result.not_checked)
-    assert result.verdict.value == ("unknown" if is_unfair else "holds")
+    assert result.verdict == verdict
     entries = [each for each in result.not_checked if each.kind not in ("states", "deadlock")]
     return [f"({each.subject})" if each.is_excused else each.subject for each in entries]
 
@@ -265,7 +264,8 @@ def test_premises(check, claim, engine):
 def test_fairness_that_excludes_behaviours(check, fairness, claim, reason, engine):
     body = rf"{DIAL}Spec == Init /\ [][Turn \/ Jump(2)]_vars /\ ({fairness}) Claim == {claim}"
     result = check(body, CONSTANTS + "SPECIFICATION Spec PROPERTY Claim", engine)
-    assert list_entries(result) == ["Claim"] * bool(reason)
+    verdict = "unknown" if reason == "no behaviour is fair" else "holds"
+    assert list_entries(result, verdict) == ["Claim"] * bool(reason)
     assert all(reason in entry.reason for entry in result.not_checked)
 
 
