@@ -5,6 +5,7 @@ See "New branches and conditions" in README.md. Other arguments go to pytest, an
 
 import argparse
 import importlib
+import json
 import os
 import re
 import sys
@@ -23,7 +24,7 @@ from guards.rule import Mutant, is_exempt, is_in_share
 ROOT = Path(__file__).resolve().parent.parent
 PACKAGES = ["checker/spectrace", "impl/spectrace_impl"]
 EXEMPTIONS = ROOT / "tests" / "guards" / "exempt.toml"
-KILLERS = ROOT / "tests" / "guards" / "killers.txt"
+KILLERS = ROOT / "tests" / "guards" / "killers.json"
 SHARE = 80  # CI tries one in so many mutants
 # Modules that need an optional package or another system, or that run when they are imported.
 NOT_PRELOADED = re.compile(r"/(kernels|distributed|editors|clients)/|__main__|windows")
@@ -34,7 +35,8 @@ def parse_arguments() -> tuple[argparse.Namespace, list[str]]:
     parser.add_argument("--only", default="", metavar="REGEX", help="mutants with such a name")
     parser.add_argument("--since", metavar="COMMIT", required=True, help="the last release")
     parser.add_argument("--share", action="store_true", help="only the mutants that CI tries")
-    parser.add_argument("--store", action="store_true", help=f"add their tests to {KILLERS.name}")
+    parser.add_argument("--store", action="store_true", help=f"update {KILLERS.name}")
+    parser.add_argument("--stored", action="store_true", help=f"the tests of {KILLERS.name}")
     parser.add_argument("--again", action="store_true", help="the tests have changed")
     parser.add_argument("--output", type=Path, default=Path("findings/guards"), metavar="FOLDER")
     parser.add_argument("--each", type=float, default=10.0, metavar="SECONDS", help="for a mutant")
@@ -102,13 +104,17 @@ def run(arguments: argparse.Namespace, selection: list[str], scratch: Path) -> i
     limits = Limits(arguments.each, arguments.cpu)
     campaign = Campaign(chosen, output, limits, partial(prepare, scratch))
     campaign.old_tests = list_old_tests(arguments.since, ROOT)
+    campaign.stored_killers = stored = json.loads(KILLERS.read_text("utf-8"))
+    if arguments.stored:
+        selection = [*selection, "-m", "not long", *sorted(set(stored.values()))]
     campaign.has_changed_tests = arguments.again
     options = ["-n0", "--tb=no", "-p", "no:cacheprovider", f"--basetemp={scratch / 'tmp'}"]
     status = pytest.main([*options, *selection], [campaign])
     print(*campaign.report(find_part), f"exempt: {len(matching) - len(chosen)}", sep="\n")
     if arguments.store:
-        killers = {*KILLERS.read_text("utf-8").splitlines(), *campaign.list_killers()}
-        KILLERS.write_text("".join(f"{test}\n" for test in sorted(killers)), "utf-8")
+        known = stored | campaign.find_killers()
+        killers = {x.name: known[x.name] for x in mutants if x.name in known}
+        KILLERS.write_text(json.dumps(killers, indent=1, sort_keys=True) + "\n", "utf-8")
     return status or any(campaign.find_state(x) not in CAUGHT for x in chosen)
 
 

@@ -75,6 +75,7 @@ class Campaign:
         self.prepare = prepare
         self.tests: dict[str, pytest.Item] = {}
         self.old_tests: set[str] = set()  # the functions that are older than the conditions
+        self.stored_killers: dict[str, str] = {}  # by mutant; each is tried first
         self.has_changed_tests = False  # then what is known about the selected ones is void
 
         self.coverage = Journal(folder / "coverage.jsonl")
@@ -137,6 +138,8 @@ class Campaign:
         topics = [Path(mutant.file).stem, Path(mutant.file).parent.name]
 
         def estimate_cost(test: str) -> tuple[float, str]:
+            if test == self.stored_killers.get(mutant.name):
+                return 0.0, test
             is_near = test in killers or any(topic in Path(test).name for topic in topics)
             is_new = self.tests[test].originalname not in self.old_tests
             return (self.seconds[test] + OVERHEAD) / PROMISING ** (is_near + is_new), test
@@ -184,10 +187,14 @@ class Campaign:
             return "unreached"
         return "undecided" if self.reaching[mutant.key] - tried.keys() else "survived"
 
-    def list_killers(self) -> set[str]:
+    def find_killers(self) -> dict[str, str]:
         """For each mutant that is caught, the test that catches it."""
-        statuses = (x for mutant in self.mutants for x in self.tried[mutant.name].items())
-        return {test for test, status in statuses if status in ("failed", "stopped")}
+        return {
+            mutant.name: test
+            for mutant in self.mutants
+            for test, status in self.tried[mutant.name].items()
+            if status in ("failed", "stopped")
+        }
 
     def report(self, find_part: Callable[[str], str]) -> list[str]:
         """A line for each mutant that is not caught, and a table of the numbers by part."""

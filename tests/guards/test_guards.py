@@ -48,7 +48,7 @@ mutants = [mutant for mutant in find_mutants(path, "judge.py") if not mutant.val
 install_switches({path: "judge.py"}, {mutant.condition for mutant in mutants})
 campaign = Campaign(mutants, Path.cwd(), Limits(60.0, 600.0), lambda _: None)
 pytest.main(["--disable-plugin-autoload", "--assert=plain", "test_judge.py"], [campaign])
-print(*map(campaign.find_state, mutants), *sorted(campaign.list_killers()))
+print(*map(campaign.find_state, mutants), *sorted(campaign.find_killers().values()))
 """
 
 
