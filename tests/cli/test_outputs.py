@@ -376,6 +376,13 @@ def test_a_descriptor_keeps_what_its_file_has(cli: Command, line: str) -> None:
     assert (first, last) == ("earlier", "later") and written
 
 
+def test_a_printed_module_has_no_command_of_the_solver() -> None:
+    exported = spectrace.export(SPEC, to="tla")
+    module, config = exported.files.values()
+    assert module in str(exported) and config.strip() in str(exported)
+    assert "(reset)" not in str(exported)
+
+
 def test_printed_values_replace_only_printed_values(cli: Command) -> None:
     for _ in range(2):
         assert cli("tlc", "-userFile", "printed", "Printer").code == 0

@@ -15,6 +15,7 @@ import pytest
 from shipped import NAMES
 
 import spectrace
+from spectrace.core.base.errors import SpecErrors
 from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import read
 from spectrace.core.engines.native import compilation, run
@@ -61,6 +62,15 @@ def test_a_changed_spec_is_read_again(tmp_path: Path) -> None:
     for most in (1, 2):
         file.write_text(SPEC.format(most=most))
         assert f"hi={most}" in repr(load(file).vars["n"].type)
+
+
+def test_a_cached_model_does_not_serve_a_comment_that_hides_code(tmp_path: Path) -> None:
+    path, text = tmp_path / "p.spec", SPEC.format(most=1)
+    path.write_text(text.replace("Add", "Add  # one"), encoding="utf-8")
+    load(path)
+    path.write_text(text.replace("Add", "Add  # one\u2028    require n < 1"), encoding="utf-8")
+    with pytest.raises(SpecErrors, match="unusual line end"):
+        load(path)
 
 
 def test_warnings_are_kept(tmp_path: Path) -> None:

@@ -149,6 +149,11 @@ def test_a_mistake_is_refused_once(body, message):
     assert message in error.message
 
 
+def test_the_error_in_a_loop_names_the_method_as_it_is_written():
+    with pytest.raises(SpecErrors, match="has no method `values`"):
+        check(write_step("for x in n.values()\n    pass"))
+
+
 def test_compiled_python_tests_what_is_stored():
     head = HEAD + "var small: dict[int, 0..1] = {}\n"
     assert check_compiled(write_step("small[0] := 1", "small", head)).verdict == "holds"
@@ -199,6 +204,17 @@ var e: map 0..2 -> int = {k: 0 for k in 0..2 if k > 0}
 def test_the_values_of_the_type_are_not_listed():
     with pytest.raises(BindError, match="since it has a dictionary"):
         check(write_step("pass", "forall x: dict[Node, bool]. len(x) < 3"))
+
+
+def test_a_dictionary_with_many_possible_keys_fits_into_a_state():
+    head = "protocol t\nsort Node\nvar d: dict[0..99999, bool] = {}\nvar done: bool = false\n"
+    result = spectrace.check(write_step("d[7] := true", "7 in d", head), engine="native")
+    assert (result.exit, result.distinct_states) == (0, 2)
+
+
+def test_the_values_of_a_listed_dictionary_need_bounds():
+    with pytest.raises(SpecErrors, match="`int` has no bounds"):
+        check(write_step("n := int(exists x: dict[bool, int]. len(x) > 1)"))
 
 
 @pytest.mark.parametrize(

@@ -5,6 +5,7 @@ importer.
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -133,6 +134,18 @@ def test_stored_specs_have_their_modules(folder: Path, monkeypatch: pytest.Monke
     assert again.place(again.defs["jobs.top"]) == model.place(model.defs["jobs.top"])
     with_steps = spectrace.scenario(again, "See(_)")
     assert with_steps.verdict in ("possible", "impossible")
+
+
+def test_a_stored_module_may_lack_the_brackets_that_a_file_needs(folder: Path) -> None:
+    bracketed, plain = "({1} | {2}) - {1}", "{1} | {2} - {1}"
+    (folder / "stack.spec").write_text(f"{STACK}def rest() = {bracketed}\n")
+    stored = spectrace.load(folder / "user.spec").source
+    modules = tuple(replace(x, text=x.text.replace(bracketed, plain)) for x in stored.imported)
+    text = replace(stored, imported=modules).packed
+    assert "jobs.rest" in load_stored_model("user", text, "the cluster").defs
+    (folder / "stack.spec").write_text(modules[0].text)
+    with pytest.raises(SpecErrors, match="E110"):
+        spectrace.load(folder / "user.spec")
 
 
 def test_errors_are_reported_in_their_own_file(folder: Path) -> None:

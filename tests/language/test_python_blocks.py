@@ -10,6 +10,7 @@ import spectrace
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.source import Source
 from spectrace.core.spec.instantiate.refining import lower_refinements
+from spectrace.core.spec.language.actions.versions import Versions
 from spectrace.core.spec.language.format import format_text
 from spectrace.core.spec.language.load import load_model, read_text
 
@@ -195,6 +196,7 @@ def test_what_python_raises_is_an_evaluation_error(body):
         ("n = len(n.copy())", "E307"),
         ("q.push(1)", "E103 unknown method `push`"),
         ("q.insert(1)", "E209"),
+        ("q.append(1, 2)", "E209"),
         ("n = s.pop()", "E410"),
         ("del n", "E409"),
         ("n = log.pop()", "E404"),
@@ -295,6 +297,18 @@ n = 100 * counts[4] + len(lists_of[owner]) + row.n + maybe[0][0]
 counts = {}"""
     result = interpret(write(body, "invariant Right: n in (0, 221)\nreachable Taken: n > 0"))
     assert (result.exit, result.distinct_states) == (0, 2), str(result)
+
+
+def test_the_search_for_the_locals_that_stay_variables_ends(monkeypatch):
+    find_kept, calls = Versions.find_kept, []
+
+    def count_calls(*args, **keywords):
+        calls.append(args)
+        assert len(calls) < 100
+        return find_kept(*args, **keywords)
+
+    monkeypatch.setattr(Versions, "find_kept", count_calls)
+    assert load_model(Source("t.spec", write("let x = 1; x += 1; n = x"))) and calls
 
 
 def test_a_block_with_a_result_is_a_value_in_any_expression():

@@ -100,6 +100,12 @@ def test_a_half_that_cannot_be_joined_is_a_gap(case):
     assert found.exit == 20 and "cut" in [x.subject for x in found.gaps]
 
 
+@pytest.mark.parametrize(("case", "count"), [("a killed writer", 1), ("before a banner", 2)])
+def test_the_line_after_a_half_counts_only_if_it_is_not_whole(case, count):
+    (gap,) = (x for x in extract(TEXT + EVENTS, HALVES[case]).gaps if x.subject == "cut")
+    assert f"may have cut: {count} (first: a.log.1:2)" in gap.reason
+
+
 BY = "[[event]]\nmatch.text = '^by (?P<who>\\S+)'\ngive = { ev = '1', user = 'who' }\n"
 ANN = "2026-03-04 10:00:01 INFO by Ann"
 UNTIMED = "line = '^(?P<level>\\w+) (?P<text>.*)$'\n"
@@ -181,6 +187,11 @@ def test_the_advice_for_halves_in_two_logs_joins_them():
     files = {"old": LOGIN + REDEEM + REDEEM[:30], "current": REDEEM[30:]}
     (advice,) = (x for x in extract(TEXT + EVENTS, files).gaps if x.subject == "cut")
     found = extract(paste(advice.remedy, TEXT + EVENTS), files)
+    assert (list_users(found), found.exit) == (["Ann", "Ann"], 0)
+
+
+def test_a_whole_line_of_another_log_is_no_half():
+    found = extract(TEXT + EVENTS, {"a.log": LOGIN + REDEEM[:-1], "b.log": LOGIN + REDEEM})
     assert (list_users(found), found.exit) == (["Ann", "Ann"], 0)
 
 

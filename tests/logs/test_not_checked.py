@@ -81,6 +81,12 @@ def test_strict_needs_a_declaration(declared):
     assert scores.exit == 0 and "(intended): 2 fields" in str(scores)
 
 
+def test_a_rejection_lists_an_intended_omission_only_if_verbose():
+    result = validate([ON | {"ms": 3}, ON | {"ms": 4}], 'not_checked = ["ms"]')
+    assert result.exit == 14 and "intended" not in str(result)
+    assert "intended" in "".join(map(str, result.lines(verbose=True)))
+
+
 def test_the_configuration_is_accounted_for():
     Path("Lamp.cfg").write_text(CONFIG + "CONSTRAINT Few PROPERTY Ends\n")
     result = validate([ON])

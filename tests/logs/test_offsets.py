@@ -245,6 +245,13 @@ def test_the_printed_order_passes_a_log_with_a_wrong_clock(count, ahead, key, or
     assert validate(tmp_path, "fenced", lines, block).exit == 0
 
 
+def test_offsets_are_advised_for_a_short_log_if_many_lines_are_overtaken(tmp_path):
+    lines = draw_log("fenced", 40, {"n3": 100})
+    block = read_block(validate(tmp_path, "fenced", lines, ""))
+    assert "max_offset" in tomllib.loads(block)["order"]
+    assert validate(tmp_path, "fenced", lines, block).exit == 0
+
+
 @for_seeds(range(8), 600)
 def test_the_printed_order_gets_past_the_rejected_line(seed, folder):
     lines = [x for x in draw_lines(random.Random(seed)) if x["ev"] != "noise"]
@@ -266,6 +273,13 @@ TURNS = [("n1", "Acquire", 0), ("n2", "Acquire", 1), ("n1", "Release", 1.04)]
 
 def write_turns(turns, start=1772618401):
     return [{"ts": start + time, "node": node, "ev": ev} for node, ev, time in turns]
+
+
+def test_only_the_uncertainty_may_be_infinite(tmp_path):
+    lines = write_turns(TURNS)
+    assert validate(tmp_path, "lock", lines, BY_TIME + "uncertainty = inf").exit == 0
+    with pytest.raises(spectrace.UsageError, match="is inf, which is no duration"):
+        validate(tmp_path, "lock", lines, BY_TIME + "max_offset = inf")
 
 
 def test_the_advice_names_the_field_of_the_node(tmp_path):

@@ -209,6 +209,14 @@ def test_a_pass_is_not_red_and_names_what_it_leaves_out() -> None:
     assert result.exit == 20 and "Watts" in result.draw("mermaid")
 
 
+@pytest.mark.parametrize(("strict", "code"), [(False, 0), (True, 20)])
+def test_an_omission_that_fails_is_shown_as_the_reason(strict: bool, code: int) -> None:
+    result = spectrace.scenario("M.tla", ["Step"], config="gap.cfg")
+    result.strict = strict
+    reasons = re.findall(r'<div class="why">(.*?)</div>', result.html(), re.DOTALL)
+    assert (result.exit, "Watts" in "".join(reasons)) == (code, strict)
+
+
 def test_an_accepted_record_is_not_red(cli: Command) -> None:
     cli("run", "two_phase_commit", "--simulate", "--duration", "1s", "--record", "run.ndjson")
     outcome = cli("validate", "two_phase_commit", "run.ndjson", "--html", "-")
@@ -220,6 +228,12 @@ def test_a_scenario_without_a_trace() -> None:
     result = spectrace.scenario("plain.spec", ["...", "expect x == 4"], max_states=1)
     assert (result.verdict, result.exit) == ("unknown", 20) and not result.pictured()
     assert "unknown" in read_header(result.html()) and 'class="claim bad"' in result.html()
+
+
+def test_a_scenario_that_passes_is_not_among_the_failures(cli: Command) -> None:
+    assert cli("scenario", "scenarios.spec", "--html", "page.html").code == 12
+    header = read_header(Path("page.html").read_text(encoding="utf-8"))
+    assert "far" in header and "Small" in header and "fine" not in header
 
 
 def test_the_page_of_an_error_has_its_hint() -> None:

@@ -5,6 +5,8 @@ from textwrap import indent
 import pytest
 
 import spectrace
+from spectrace.proofs.lemmas.flows import Flows
+from spectrace.proofs.lemmas.phrases import list_phrases
 
 pytestmark = pytest.mark.verdict
 
@@ -122,3 +124,30 @@ instance two: Node = 2
 """
     result = prove(text, find_lemmas=True)
     assert result.exit == 0 and "lemma Found1" in str(result)
+
+
+TWO = """protocol t
+var asked: dict[int, int] = {}
+var granted: dict[int, int] = {}
+var prices: dict[int, int] = {}
+var is_known: bool = false
+def covers(d: dict[bool, bool], key: bool) = key in d
+def is_open(key: bool) = key or is_known
+action Grant
+    granted := asked with [1] = 1
+    is_known := 1 in asked
+action Look
+    is_known := 2 in prices
+instance one:
+"""
+
+
+def test_the_search_relates_two_dictionaries_only_if_their_entries_meet():
+    flows = Flows(spectrace.bind(TWO).model)
+    assert flows.of_variable("asked") is not flows.of_variable("prices")
+    assert flows.of_variable("asked") is flows.of_variable("granted")
+
+
+def test_no_lemma_is_tried_that_quantifies_over_dictionaries():
+    phrases = [x.pattern.text for x in list_phrases(spectrace.bind(TWO).model)]
+    assert "is_open($0)" in phrases and "covers($0, $1)" not in phrases

@@ -9,6 +9,7 @@ import spectrace
 from spectrace.core.interface.spec import InstanceDecl, bind, frames
 from spectrace.proofs import shares, tcp_failures
 from spectrace.proofs.lemmas.false_lemmas import explain_sample
+from spectrace.proofs.lemmas.loop_facts import list_loop_facts
 from spectrace.proofs.lemmas.phrases import list_phrases
 from spectrace.proofs.lemmas.scaling import _replace_in
 from spectrace.proofs.loop_steps import cut_like, cut_loops, list_flags
@@ -92,6 +93,23 @@ def test_the_search_begins_with_the_sums_and_invariants_of_a_loop(tmp_path):
     result = prove(tmp_path / "count.spec", find_lemmas=True)
     assert (result.verdict, result.exit) == ("holds", 0)
     assert "Count.k" in str(result)
+
+
+@pytest.mark.slow
+def test_the_search_begins_with_the_reset_of_a_local(monkeypatch):
+    facts = []
+
+    def note_facts(grammar):
+        facts.extend(found := list(list_loop_facts(grammar)))
+        return found
+
+    monkeypatch.setattr("spectrace.proofs.lemmas.search.list_loop_facts", note_facts)
+    text = count(
+        "let k = 0\nwhile n < top\n    n += 1\n    k += 1\nm += k", "invariant Same: m == n"
+    )
+    assert prove(text, find_lemmas=True).exit == 0
+    reads = [{name for term, _ in x.literals for name in term.reads} for x in facts]
+    assert {"Count.looping", "Count.k"} in reads
 
 
 def test_a_counterexample_to_induction_shows_the_round():
@@ -261,6 +279,19 @@ def test_the_names_of_a_frame_and_their_first_values():
     (frame,) = frames.list_frames(model.actions, model.processes, model.vars, model.defs)
     names = {x.name.removeprefix("Run.") for x in frame.variables.values()}
     assert names >= {"looping", "looping_3", "index", "items", "x", "rest", "old_q", "owned"}
+
+
+def test_a_lemma_may_read_a_tuple_before_its_loop_has_begun():
+    body = "let pair = (1, 2)\nwhile n < top\n    n += pair[0]\nm := n"
+    result = spectrace.check(count(body, "lemma Stride: Count.pair[0] >= 0"), engine="python")
+    assert (result.verdict, result.exit) == ("holds", 0)
+
+
+def test_a_bound_name_in_a_lemma_hides_a_step():
+    rows = "record Row(size: 1..2)\nvar rows: set[Row] = {Row(1)}\n"
+    text = rows + count(WHILE, "lemma Filled: forall Count in rows. Count.size > 1")
+    result = spectrace.check(text, engine="python")
+    assert (result.exit, result.property) == (12, "Filled")
 
 
 def test_an_unknown_local_of_a_step_is_an_error():

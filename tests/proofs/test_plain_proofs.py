@@ -162,6 +162,12 @@ def test_so_does_a_lemma_that_is_undefined_at_another_size(prove):
     assert code == 0 and THIS_INSTANCE in out and "division by zero" in out
 
 
+@pytest.mark.slow
+def test_an_invariant_that_fails_at_another_size_is_violated(prove):
+    code, out = prove(COUNTER + "invariant Small: x <= 2\n")
+    assert code == 12 and "violated: Small" in out and "at top = 3" in out
+
+
 def test_a_design_that_needs_its_budget_of_faults_is_judged_with_that(prove):
     code, out = prove(ONE_COPY)
     assert code == 15 and "one_copy · one not inductive: Twice" in out

@@ -130,6 +130,12 @@ def test_meaning_of_entries(entries, claim, tmp_path):
     assert spectrace.check(path, engine="python").exit == 0
 
 
+def test_a_string_is_no_model_value(tmp_path):
+    body = f'CONSTANT A, B\n{STILL}Max == 7\nInv == x = 0 /\\ A = "Max" /\\ B = 8'
+    path = write(tmp_path, body, f'{BEHAVIOR}INVARIANT Inv\nCONSTANT A = "Max"  B = Max + 1')
+    assert spectrace.check(path, engine="python").exit == 0
+
+
 @pytest.mark.parametrize(
     ("entries", "message", "column"),
     [

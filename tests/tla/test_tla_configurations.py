@@ -71,6 +71,14 @@ def test_exit_code_of_an_assumption(claim: str, code: int, tmp_path: Path) -> No
     assert raised.value.exit == code
 
 
+@pytest.mark.parametrize("binder", ["CHOOSE", r"\A"], ids=["choice", "quantifier"])
+def test_a_model_value_is_advised_only_for_a_choice(binder: str, tmp_path: Path) -> None:
+    body = f"VARIABLE x\nOther == {binder} v : v # 1\nInit == x = Other\nNext == x' = x"
+    result = spectrace.check(write(tmp_path, body, "INIT Init NEXT Next"), engine="python")
+    assert result.exit == 75 and "without a set" in result.message
+    assert ("`CONSTANT Other = Other`" in result.message) == (binder == "CHOOSE")
+
+
 def test_realtime_declares_now(tmp_path: Path) -> None:
     body = "Init == now = 5\nNext == now' = 11 - now\nTimely == RTBound(Next, now, 1, 2)"
     assert spectrace.check(write(tmp_path, body, BEHAVIOR, "RealTime")).distinct_states == 2

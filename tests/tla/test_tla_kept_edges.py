@@ -116,6 +116,19 @@ def test_some_random_graphs(tmp_path: Path) -> None:
     compare_edges(1, tmp_path)
 
 
+def test_a_lasso_needs_only_the_kept_edges(tmp_path: Path) -> None:
+    body = r"""VARIABLE x
+Next == x' = (x + 1) % 3
+Spec == x = 0 /\ [][Next]_x /\ WF_x(Next)
+Settles == <>[](x = 0)"""
+    (tmp_path / "Test.tla").write_text(module_text(body))
+    (tmp_path / "Test.cfg").write_text("SPECIFICATION Spec PROPERTY Settles")
+    collect = TlaGraph._collect_edges
+    with patch.object(TlaGraph, "_collect_edges", autospec=True, side_effect=collect) as spy:
+        result = spectrace.check(tmp_path / "Test.tla", engine="compiled", threads=1, audit=False)
+    assert result.exit == 13 and not spy.called
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(4, 400, in_ci=20), ids=str)
 def test_random_graphs(seeds: range, tmp_path: Path) -> None:

@@ -255,6 +255,22 @@ def test_selections_of_functions_have_the_states_of_the_reference(step: str) -> 
     assert compare(module_text(f"VARIABLE x\nInit == x = <<>>\nNext == {step}"), CONFIG)
 
 
+@pytest.mark.usefixtures("low_thresholds")
+def test_a_guard_may_read_the_new_value_in_a_recursive_operator() -> None:
+    body = r"""VARIABLE x
+RECURSIVE Total(_)
+Total(k) == IF k = 0 THEN 0 ELSE x'[k] + Total(k - 1)
+Init == x = <<>>
+Next == x' \in [1..2 -> 0..2] /\ x'[1] < x'[2] /\ Total(2) = 2"""
+    assert compare(module_text(body), CONFIG)
+
+
+@pytest.mark.usefixtures("low_thresholds")
+def test_a_quantifier_over_another_set_does_not_restrict_the_items() -> None:
+    step = r"x' \in {s \in SUBSET (1..3) : \A e \in 1..2 : e \in s}"
+    assert compare(module_text(f"VARIABLE x\nInit == x = {{}}\nNext == {step}"), CONFIG)
+
+
 UNUSUAL_STEPS = {
     "a rule fails": r"x' \in {f \in [1..2 -> 0..1] : \A i \in 1..2 : f[i] > 3 \div (2 - i)}",
     "a guard's rule fails": r"x' \in [1..2 -> 0..1] /\ \A i \in 1..2 : x'[i] > 3 \div (2 - i)",
@@ -442,6 +458,14 @@ def test_only_a_huge_set_loses_the_error_of_a_rejected_element(
     assert spectrace.check(module, engine=engine, threads=1).exit == code
 
 
+@pytest.mark.parametrize("engine", ["python", "compiled"])
+def test_a_set_that_only_looks_huge_keeps_the_error(engine: str, tmp_path: Path) -> None:
+    """The two keys are equal, so there are 5,000 functions."""
+    tests = r"1 \div (SumFunction(x) - 7) = 1 /\ \A i \in {1, k} : x[i] = 8"
+    module = write_module(tmp_path, rf"\E k \in 1..1 : x \in [{{1, k}} -> 1..5000] /\ {tests}")
+    assert spectrace.check(module, engine=engine, threads=1).exit == 75
+
+
 def test_an_error_shows_a_large_filter_by_its_set(tmp_path: Path) -> None:
     module = write_module(tmp_path, r"x = 1 + {s \in SUBSET (1..2000) : SumSet(s) = 1}")
     result = spectrace.check(module, engine="python")
@@ -508,6 +532,17 @@ def test_a_long_listing_is_named(engine: str, case, tmp_path: Path, monkeypatch)
     assert [x for x in notes if x] == [
         f"note: listing {size} elements of `{text}` at {module}:{line}"
     ]
+
+
+def test_sequences_of_an_unknown_length_are_not_listed(tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.setattr(listing, "NOTE_SECONDS", 0)
+    monkeypatch.setattr(expressions, "NOTED", 100)
+    initial = r"x \in 1..2 /\ TRUE = \E s \in UNION {[1..n -> 1..7] : n \in 0..x + 3} : Len(s) = x"
+    notes: list[str] = []
+    result = spectrace.check(
+        write_module(tmp_path, initial), engine="compiled", progress=lambda x: notes.append(x.note)
+    )
+    assert (result.exit, result.distinct_states) == (0, 2) and not any(notes)
 
 
 @pytest.mark.slow

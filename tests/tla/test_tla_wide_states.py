@@ -153,6 +153,15 @@ def test_wide_models_resume(tmp_path):
         compare_resumed(seed, tmp_path)
 
 
+def test_unchanged_tests_a_variable_that_has_its_new_value(tmp_path):
+    body = r"""VARIABLES a, b, c, d, e, f, g, h
+Init == a = 0 /\ b = 0 /\ c = 0 /\ d = 0 /\ e = 0 /\ f = 0 /\ g = 0 /\ h = 0
+Next == h' = 1 /\ UNCHANGED <<a, b, c, d, e, f, g, h>>"""
+    module = write_model(tmp_path, module_text(body), "INIT Init NEXT Next")
+    result = spectrace.check(module, engine="compiled", audit=False)
+    assert (result.verdict, result.exit) == ("deadlock", 11)
+
+
 @pytest.mark.parametrize("seed", [1, 2])
 def test_some_wide_models(seed, tmp_path):
     compare(seed, tmp_path)
