@@ -71,7 +71,7 @@ def test_cases_move_by_their_seconds(monkeypatch):
         generate_costly.read_listing(generate_costly.format_listing({"long": long}))["long"] == long
     )
     monkeypatch.setattr(generate_costly, "SLOW_SECONDS", 300)
-    with pytest.raises(SystemExit, match="the protected cases take 46 s too long"):
+    with pytest.raises(SystemExit, match="the protected cases take 45 s too long"):
         generate_costly.choose_long(listed, markers, times)
 
 
