@@ -41,7 +41,7 @@ def race_in_redis(url, first, keeps_connection=False):
 def test_redis_decides_what_becomes_of_an_unread_reply(redis_url, command, keeps_connection):
     send = lambda client: client.execute_command(*command.split())  # noqa: E731
     result = race_in_redis(redis_url, send, keeps_connection)
-    assert result.verdict == ("reject" if keeps_connection else "accept"), result
+    assert verdict_despite(result, FEW) == ("reject" if keeps_connection else "accept"), result
     assert not keeps_connection or command in [entry.text for entry in result.lanes]
 
 
