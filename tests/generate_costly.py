@@ -29,7 +29,7 @@ FILE = Path(__file__).with_name("costly.toml")
 SLOW_ABOVE = 0.2
 VERDICT_SLOW_ABOVE = 0.4
 DEFAULT_BELOW = 0.1  # between the two, a case stays, so that a busy machine changes little
-SLOW_SECONDS = 3900  # of three workers together
+SLOW_SECONDS = 4500  # of three workers together
 WIDTH = 120
 
 MAIN_PROTOCOLS = ("raft", "paxos", "multi_paxos", "zab")
@@ -110,7 +110,7 @@ def choose_long(listed, markers, seconds):
     slow = {x for x in seconds if "slow" in markers[x] and "long" not in markers[x]}
     candidates = slow | (listed["long"] & seconds.keys())
     dearest_first = sorted(candidates, key=lambda x: (seconds[x], x), reverse=True)
-    cheapest = set({x.partition("::")[0]: x for x in dearest_first}.values())  # of each file
+    cheapest = set({split_case(x)[0]: x for x in dearest_first}.values())  # of each function
     excess = sum(seconds[x] for x in candidates) - SLOW_SECONDS
     chosen = listed["long"] - candidates
     for case in dearest_first:

@@ -44,8 +44,8 @@ CASES = {  # their seconds and markers
     "x.py::test_oracle[2]": (65, "slow verdict"),
     "x.py::test_oracle[3]": (500, "slow long verdict"),
     "x.py::test_it[a [b] c]": (60, "slow"),
-    "z.py::test_dear": (50, "slow"),
-    "z.py::test_cheapest": (40, "slow"),
+    "x.py::test_all[dear]": (50, "slow"),
+    "x.py::test_all[cheapest]": (40, "slow"),
     "x.py::test_it[returns]": (4, "slow long"),
     "x.py::test_it[middle]": (0.5, "slow"),
     "x.py::test_quick": (0.05, "slow"),
@@ -66,12 +66,12 @@ def test_cases_move_by_their_seconds(monkeypatch):
     assert slow == {"x.py::test_it[middle]", "x.py::test_grown", "y.py::test_unmeasured"}
     monkeypatch.setattr(generate_costly, "SLOW_SECONDS", 350)
     long = generate_costly.choose_long(listed, markers, times)
-    assert long == {"x.py::test_it[a [b] c]", "z.py::test_dear", "y.py::test_unmeasured"}
+    assert long == {"x.py::test_it[a [b] c]", "x.py::test_all[dear]", "y.py::test_unmeasured"}
     assert (
         generate_costly.read_listing(generate_costly.format_listing({"long": long}))["long"] == long
     )
     monkeypatch.setattr(generate_costly, "SLOW_SECONDS", 300)
-    with pytest.raises(SystemExit, match="the protected cases take 45 s too long"):
+    with pytest.raises(SystemExit, match="the protected cases take 46 s too long"):
         generate_costly.choose_long(listed, markers, times)
 
 
@@ -126,7 +126,7 @@ def test_no_range_of_seeds_becomes_empty_when_its_chunk_moves():
     [
         ("long", "", "CI runs no case of test_it"),
         ("long(reason='sizes')", "", "1 deselected"),
-        ("slow", "raft zab", "1 deselected"),
+        ("slow", "raft zab", "CI runs no case of test_it"),
         ("slow", "zab", "1 deselected"),
         ("slow", "raft", "1 passed"),
         ("verdict", "", "it guards a verdict, so give it a case in `default`"),

@@ -1,14 +1,18 @@
 """With SPECTRACE_STRICT_SKIPS=1, as in CI, a skip is a failure unless it is listed here.
 
 Without that, a missing Java, PostgreSQL, Redis or Chromium would make the run pass sooner.
+CI gives SPECTRACE_DEADLINE, in seconds since the epoch, to those tests that a slow machine may skip.
 """
 
 import os
+import time
 
 import pytest
 
+OUT_OF_TIME = "the deadline has passed"
 # how the message of a skip begins, and why CI accepts it
 ALLOWED = {
+    OUT_OF_TIME: "the tests against wrong verdicts and lost data have none",
     "this processor has no BMI2": "the test also runs with the code for such processors",
     "only root can change the owner of a file": "CI need not run as root",
     "only root can make network namespaces": "CI need not run as root",
@@ -33,6 +37,13 @@ def fail_unlisted_skip(report):
             report.outcome = "failed"
             report.longrepr = f"a skip that tests/support/skips.py does not list: {reason}"
     return report
+
+
+@pytest.hookimpl(tryfirst=True)  # before any fixture starts a server
+def pytest_runtest_setup(item):
+    is_late = time.time() > float(os.environ.get("SPECTRACE_DEADLINE", "inf"))
+    if is_late and item.get_closest_marker("slow") and not item.get_closest_marker("verdict"):
+        pytest.skip(OUT_OF_TIME)
 
 
 @pytest.hookimpl(wrapper=True, tryfirst=True)

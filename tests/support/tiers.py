@@ -141,8 +141,7 @@ def assign_tiers(cases: list[pytest.Function]) -> None:
         case.add_marker(pytest.mark.slow(drafts=True))
     for case in _find_listed(cases, "default"):
         _make_default(case)
-    costly = _find_listed(cases, "long")
-    for case in costly:
+    for case in _find_listed(cases, "long"):
         if case.get_closest_marker("verdict"):
             pytest.fail(f"{case.name} guards a verdict, so it must not leave CI", pytrace=False)
         _make_long(case)
@@ -151,5 +150,5 @@ def assign_tiers(cases: list[pytest.Function]) -> None:
     markers = [case.get_closest_marker("long") for case in cases]
     if all(markers) and cases[0].get_closest_marker("verdict"):
         pytest.fail(f"CI runs no case of {test}, which guards a verdict", pytrace=False)
-    if all(markers) and not costly and "reason" not in markers[0].kwargs:
+    if all(markers) and "reason" not in markers[0].kwargs:
         pytest.fail(f"CI runs no case of {test}, and its marker gives no reason", pytrace=False)
