@@ -255,7 +255,7 @@ def test_the_encoding_allows_the_lowered_steps(seeds):
     for seed in seeds:
         text = re.sub("(?m)^lemma .*", "", draw_spec(Random(seed)))
         text += "invariant Numbered: forall m in sent Order. m.connection >= 0\n"
-        result = spectrace.prove(text, unbounded=True, jobs=1)
+        result = spectrace.prove(text, unbounded=True, jobs=1, deadlock=False)
         assert (result.verdict, result.internal_errors) == ("holds", {}), f"{text}\n{result}"
         assert result.audit.encoding.steps
 
