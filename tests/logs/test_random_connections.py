@@ -318,8 +318,12 @@ class Case:
         return bool(states)
 
     def write_binding(self, lines):
-        # A proxy logs this step, and knows the state of no process.
-        unshown = [f"comparison Server.{x} = {x} of disconnect P Server" for x in STATE]
+        # A proxy logs the breaks, and knows the state of no process.
+        unshown = []
+        for process, cell in ("Server", "Server.{}"), ("P", "P.{}[me]"):
+            has_lines = any(line["node"].startswith(process) for line in lines)
+            rule = f" of disconnect P {process}" * has_lines
+            unshown += [f"comparison {cell.format(x)} = {x}{rule}" for x in STATE]
         text = ['instance = "drawn"', f"not_checked = {json.dumps(unshown)}"]
         text += ["[receive]", 'when = "has(got)"']
         text += ["message = \"{'type': got}\""]
