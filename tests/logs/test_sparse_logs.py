@@ -143,8 +143,7 @@ def test_silent_identities_are_listed_if_a_step_depends_on_all(spec, guard, depe
     for names in ("ab", "abcd"):
         lines = [*({"ev": "e", "g": g} for g in names), {"ev": "c"}]
         result = validate(spec, lines, guard=guard, e="Enter", c="Close")
-        # A known weakness: a quorum in TLA+ is only a remark, even if the log lacks names.
-        is_gap = depends and names == "ab" and "Cardinality" not in guard
+        is_gap = depends and names == "ab"
         entries = list_gaps(result, *["configuration size of Guest"] * is_gap)
         assert ("size of Guest" in entries) == (is_quorum or (depends and names == "ab"))
     if is_quorum:

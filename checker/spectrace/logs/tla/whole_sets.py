@@ -36,12 +36,9 @@ def list_shrunk_sets(
     """Compares the names or numbers that were `found` for some constants with the configuration."""
     for name, logged in found.items():
         is_number = isinstance(logged, int)
-        shown = logged if is_number else len(logged)
+        size = shown = logged if is_number else len(logged)
         # A real cluster may be larger than the configuration, so a quorum is always listed.
-        if may_lack_names(binding, name) and (use := _find_count(used.model, used.parse(name))):
-            step = use.location.place if use.location else "a step"
-            yield describe_shrunk(name, shown, shown, "the configuration", step, is_number=False)
-            continue
+        use = _find_count(used.model, used.parse(name)) if may_lack_names(binding, name) else None
         others = {x: text for x, text in used.options.constants.items() if x != name}
         with suppress(SpecErrors, UsageError, EvaluationError):  # it may leave the set to the log
             declared = OpenModel(replace(used.options, constants=others))
@@ -49,17 +46,19 @@ def list_shrunk_sets(
             evaluator = declared.evaluator
             with evaluator.session():
                 value = evaluator.evaluate(term)
-                size = value if is_number else len(list(evaluator.elements(value)))
-            if not isinstance(size, int) or shown >= size:
-                continue
-            if is_number:  # a value that occurs nowhere else tells the constant from literals
-                literals = {x.data for x in _list_terms(declared.model) if x.kind is Kind.NUMBER}
-                marker = str(next(n for n in count(size) if n not in literals))
-                declared = OpenModel(replace(used.options, constants=others | {name: marker}))
-                term = declared.parse(name)
-            if use := _find_whole_use(declared.model, term):
-                step = use.location.place if use.location else "a step"
-                yield describe_shrunk(name, shown, size, "the configuration", step, is_number)
+                configured = value if is_number else len(list(evaluator.elements(value)))
+            if isinstance(configured, int) and shown < configured:
+                size = configured
+                if is_number:  # a value that occurs nowhere else tells the constant from literals
+                    terms = _list_terms(declared.model)
+                    literals = {x.data for x in terms if x.kind is Kind.NUMBER}
+                    marker = str(next(n for n in count(size) if n not in literals))
+                    declared = OpenModel(replace(used.options, constants=others | {name: marker}))
+                    term = declared.parse(name)
+                use = use or _find_whole_use(declared.model, term)
+        if use:
+            step = use.location.place if use.location else "a step"
+            yield describe_shrunk(name, shown, size, "the configuration", step, is_number)
 
 
 def _list_terms(model: Model) -> list[Term]:
