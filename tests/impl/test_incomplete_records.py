@@ -10,7 +10,7 @@ import shutil
 from pathlib import Path
 
 import pytest
-from judgements import judgement
+from judgements import passes_despite
 from tiers import chunks
 
 import spectrace
@@ -262,8 +262,9 @@ def test_a_torn_line_before_a_restart_is_a_gap(network, tmp_path):
     for rest in (lines[last][:40] + b"\n", b"\n", bytes(200)):
         file.write_bytes(b"".join([*lines[:last], rest, *lines[last + 1 :]]))
         result = spectrace.validate(spec, sorted(data.glob("*.ndjson")))
+        # The properties are left out if another node has received a message of the lost step.
         gaps = "property Allowed", "property Behind", "event missing lines"
-        assert judgement(result) == ("inconclusive", 20, *gaps), str(result)
+        assert result.exit == 20 and passes_despite(result, *gaps), str(result)
         assert f"lost after {file}:{last}" in list_reasons(result)["missing lines"]
 
 
