@@ -76,7 +76,7 @@ def results_are_not_tested_for_truth(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture(autouse=True)
 def audits_ignore_the_clock(monkeypatch: pytest.MonkeyPatch) -> None:
     """Only its counted work ends an audit, so it covers the same states on a busy machine."""
-    monkeypatch.setattr("spectrace.core.checking.auditing.budget.OVERRUN_SECONDS", 60.0)
+    monkeypatch.setattr("spectrace.core.checking.auditing.budget.OVERRUN_SECONDS", 500.0)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
