@@ -37,7 +37,9 @@ NOT_FOR_SPEC = ["tree_sitter", "spectrace.core.tla", "spectrace.core.spec.lower.
 def list_imports(folder, *words):
     """The exit code, the modules, and how many of them are ours."""
     command = [sys.executable, "-c", PROGRAM, *words]
-    done = subprocess.run(command, capture_output=True, text=True, env=environment(), cwd=folder)
+    # Measuring the coverage would import further modules.
+    plain = {name: x for name, x in environment().items() if not name.startswith("COVERAGE_")}
+    done = subprocess.run(command, capture_output=True, text=True, env=plain, cwd=folder)
     modules = set(done.stderr.split())
     return done.returncode, modules, sum(name.startswith("spectrace.") for name in modules)
 
