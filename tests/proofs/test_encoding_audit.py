@@ -24,9 +24,10 @@ from spectrace.proofs.any_size import prepare
 from spectrace.proofs.encoding_audit import EncodingAuditor
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt.induction import Induction
-from spectrace.proofs.smt.plan import PRESERVED, Query
+from spectrace.proofs.smt.plan import PRESERVED, Answered, Query
 from spectrace.proofs.smt.unbounded import consistency, recursion
 from spectrace.proofs.smt.unbounded.consistency import Excluded
+from spectrace.proofs.smt.unbounded.induction import Unbounded
 from spectrace.proofs.smt.unbounded.terms.formula import fresh_const
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable, Parts, Term
 from spectrace.proofs.smt.unbounded.terms.sorts import Sorts
@@ -63,10 +64,18 @@ def always_defined(here: Any, definition: Any, case: Any, f: Any, original=recur
     yield f([z3.IntVal(0)]).values[0]
 
 
+def uses_contradiction(prover: Unbounded, query: Query, *rest: Any, original=Unbounded._answer):
+    """Contradictory axioms prove any step, but the time until Z3 notices that varies widely."""
+    if query.kind == PRESERVED:
+        return Answered(query, "proved", 0.0)
+    return original(prover, query, *rest)
+
+
 FRESH_UNDEFINED_VALUES: Patches = (
     (Sorts, "undefined", fresh_value),
     (arranging, "_moved", evaluated_again),
 )
+FALSE_PROOF: Patches = (*FRESH_UNDEFINED_VALUES, (Unbounded, "_answer", uses_contradiction))
 
 # The invariants are false only after more steps than a small instance has.
 CLOCK = "param hours: int\nvar hour: int = 0\n"
@@ -131,14 +140,14 @@ class Bug:
 
 CONTRADICTION = "the axioms contradict each other"
 BUGS = {
-    "sorted": Bug(FRESH_UNDEFINED_VALUES, SCORES + SMALL, CONTRADICTION),
-    "sorted, without an instance": Bug(FRESH_UNDEFINED_VALUES, SCORES, CONTRADICTION),
+    "sorted": Bug(FALSE_PROOF, SCORES + SMALL, CONTRADICTION),
+    "sorted, without an instance": Bug(FALSE_PROOF, SCORES, CONTRADICTION),
     "sorted, with the lemma search": Bug(
-        FRESH_UNDEFINED_VALUES, SCORES + SMALL, CONTRADICTION, options={"find_lemmas": True}
+        FALSE_PROOF, SCORES + SMALL, CONTRADICTION, options={"find_lemmas": True}
     ),
     "no sequence is empty": Bug(((Symbols, "_sequence", never_empty),), DRAIN, "exclude one of"),
     "sorted, in a lemma file": Bug(
-        FRESH_UNDEFINED_VALUES,
+        FALSE_PROOF,
         SCORES.replace("invariant Early: hour < 30 and", "invariant Early: hour < 30\n#"),
         CONTRADICTION,
         "lemma Sooner: hour < 29 and (len(table()) == 0 or table()[0][1] >= 0)\n",
