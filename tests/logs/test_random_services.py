@@ -155,6 +155,7 @@ def compare(seeds, tmp_path):
         parsed = parse_binding("".join(f"{k} = {format_toml(v)}\n" for k, v in binding.items()))
         log = write(tmp_path / "log", lines)
         places = [f"{log}:{n}" for n in brute.find_wrong_lines(lines)]
+        pass_strictly = set()
         for search in (racing, without_solver, solving_first, solving_in_pieces, refuting_suspects):
             with search():
                 found = spectrace.validate(spec, log, parsed)
@@ -162,6 +163,8 @@ def compare(seeds, tmp_path):
             assert found.verdict == ("reject" if places else "accept"), case
             assert found.exit == (14 if places else 0), case
             assert found.place in (places or [None]), case
+            pass_strictly.add(found.is_clean_pass)
+            assert len(pass_strictly) == 1, case
             seen[found.exit, found.result.is_solved] += 1
     print(seen)
     return seen

@@ -8,7 +8,7 @@ from datetime import datetime
 
 import pytest
 from judgements import judgement
-from test_limited_passes import Counter, list_subjects, race
+from test_limited_passes import FEW, Counter, list_subjects, race
 from written import write
 
 import spectrace
@@ -161,7 +161,7 @@ def test_a_view_of_postgresql_may_ask_for_the_time(view, is_listed):
         counter.add()
 
     result = race(Counter, read, Counter.add, observe=Counter.read, schedules=1)
-    assert ("server" in list_subjects(result)) == is_listed
+    assert ("server" in list_subjects(result, *["clock server"] * is_listed, FEW)) == is_listed
 
 
 def test_a_date_that_is_read_before_the_sleep_may_be_compared_with_a_stamp(drive):

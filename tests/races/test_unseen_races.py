@@ -7,7 +7,7 @@ import threading
 from contextlib import closing
 
 import pytest
-from test_limited_passes import Counter, list_subjects, race
+from test_limited_passes import FEW, Counter, list_subjects, race
 
 import spectrace
 from spectrace.testing import Driver, action
@@ -67,7 +67,7 @@ def test_a_bound_is_not_claimed_beyond_a_call_that_was_interrupted_unasked(monke
 
     monkeypatch.setattr("spectrace.races.searching.LONG_STREAK", 2)
     result = race(Counter, add_often, Counter.add, observe=Counter.read, schedules=8)
-    assert result.preemption_bound is None and "schedules" in list_subjects(result)
+    assert result.preemption_bound is None and "schedules" in list_subjects(result, FEW)
 
 
 @pytest.mark.slow
@@ -101,4 +101,4 @@ def test_blocking_statements_on_a_shared_loop_are_listed():
     result = race(start_loop, call, call, schedules=2)
     for loop in loops:
         loop.close()
-    assert "workers" in list_subjects(result)
+    assert "workers" in list_subjects(result, FEW)
