@@ -105,6 +105,9 @@ def run(arguments: argparse.Namespace, selection: list[str], scratch: Path) -> i
     campaign = Campaign(chosen, output, limits, partial(prepare, scratch))
     campaign.old_tests = list_old_tests(arguments.since, ROOT)
     campaign.stored_killers = stored = json.loads(KILLERS.read_text("utf-8"))
+    if arguments.stored and not stored:  # pytest would run all tests
+        print(*(f"no stored test: {mutant.name}" for mutant in chosen), sep="\n")
+        return bool(chosen)
     if arguments.stored:
         selection = [*selection, "-m", "not long", *sorted(set(stored.values()))]
     campaign.has_changed_tests = arguments.again

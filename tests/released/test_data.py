@@ -38,6 +38,7 @@ from spectrace_impl.runtime.node.recovery import open_disk
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.store.kv import StateMachine, decode_commands
 
+pytestmark = pytest.mark.stored
 # their instances have no crashes, so what a restart forgets may violate a property
 WITHOUT_CRASHES = ("lock_server", "two_phase_commit")
 QUICK_FOLDERS = ("killed_raft", "v1_raft")

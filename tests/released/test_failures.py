@@ -11,6 +11,7 @@ import pytest
 
 import spectrace
 
+pytestmark = pytest.mark.stored
 DATA = Path(__file__).parent / "data" / "failures"
 
 

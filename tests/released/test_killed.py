@@ -16,6 +16,7 @@ from spectrace import load
 from spectrace.logs.files.lines import Log
 from spectrace_impl.records.record import RecordResult, validate_record
 
+pytestmark = pytest.mark.stored
 DATA = Path(__file__).parent / "data" / "killed"
 
 

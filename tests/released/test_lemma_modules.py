@@ -8,6 +8,7 @@ from archives import DATA
 
 import spectrace
 
+pytestmark = pytest.mark.stored
 SPECS = Path(__file__).parent / "specs"
 
 

@@ -15,6 +15,7 @@ from spectrace.core.engines.native.searching.checksums import checksum_of_json
 from spectrace.distributed import cluster
 from spectrace.distributed.copies import repartition
 
+pytestmark = pytest.mark.stored
 SPECS = Path(__file__).parent / "specs"
 
 # name: the format, the request, and the verdict with the numbers of states and transitions
