@@ -241,7 +241,7 @@ class Unbounded(Encoding):
     def _try_matching(self, case: Case, attempts: list[Attempt], timeout: float | None) -> bool:
         strategies = [Strategy.from_attempt(attempt) for attempt in attempts]
         cases = [case]
-        if any(x.fixes_size for x in self.model.assumes):  # few VCs need the sizes
+        if any(x.fixes_size for x in self.model.assumes):  # few cases need the sizes
             cases.insert(0, case._replace(tries_sizes=False))
         return any(self._run(x, y, timeout) == z3.unsat for x, y in product(cases, strategies))
 

@@ -299,7 +299,7 @@ class MemorySearch(MemoryLevels):
             raise CarryFailed
         if stopped:
             return stopped
-        if self.partition.count != saved.ends[-1]:  # converted state vectors have merged
+        if self.partition.count != saved.ends[-1]:  # converted rows have merged
             raise CarryFailed
         # Only a search from the start finds the nearest state in which a new property fails.
         try:
@@ -371,7 +371,7 @@ class MemorySearch(MemoryLevels):
             waiting = min((part.count - expanded) * width, int(PLAIN_SHARE * self.used_bytes))
             end = min(end, part.count - max(PLAIN_BYTES, waiting) // width)
         checkpoint = self._checkpoint
-        if checkpoint and checkpoint.copied < checkpoint.written:  # its thread is reading states
+        if checkpoint and checkpoint.copied < checkpoint.written:  # its thread is reading rows
             end = min(end, checkpoint.copied)
         if (
             not (self.may_compress and part.arena.is_compressible)

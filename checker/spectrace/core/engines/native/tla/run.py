@@ -443,7 +443,7 @@ class TlaExploration(SearchRunner):
         heap = self.machine.heap
         heap.words[h.LIMIT] = min(heap.words[h.LIMIT], max(MIN_HEAP_BYTES, self._memory // 2))
         is_small = heap.used_bytes < SMALL_HEAP * heap.words[h.LIMIT] and not heap.words[h.FULL]
-        if self.machine.archive:  # its state vectors are restored and serialised
+        if self.machine.archive:  # its rows are restored and serialised
             is_small = False
             kernel = self._make_kernel()
         limits, threads, progress, _, clock = self._disk_settings
