@@ -473,3 +473,20 @@ def test_a_lemma_file_cannot_run_a_block_of_its_spec(tmp_path):
 def test_an_explanation_names_the_whole_pattern():
     text = "var pairs: set[(int, int)] = {(1, 2)}\ninvariant I: all(a == b for a, b in pairs)\n"
     assert "false for (a, b) = (1, 2)" in str(interpret(text))
+
+
+def test_a_warning_in_a_called_definition_is_given_once():
+    text = """protocol t
+var n: 0..3 = 0
+def outer():
+    inner()
+    n += 1
+def inner():
+    let spare = 1
+    n = 1
+action Step
+    outer()
+invariant Low: n < 3
+"""
+    (warning,) = load_model(Source("t.spec", text)).warnings
+    assert (warning.code, warning.span.line) == ("W603", 7)
