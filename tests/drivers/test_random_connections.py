@@ -125,6 +125,9 @@ def test_the_spec_leads_through_random_specs(chunk, tmp_path):
             continue
         checked += 1
         right = spectrace.drive(make_driver(reference), seed=seed, **FAST)
+        if "step Slow" in path.read_text() and spectrace.check(path).property == "Slow":
+            assert (right.verdict, right.exit) == ("violated", 12), (seed, str(right))
+            continue
         assert right.verdict == "accept", (seed, str(right))
         assert right.transitions == len(transitions)
         assert right.exhaustive or reference.instance.bound, (seed, str(right))
